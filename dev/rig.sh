@@ -17,6 +17,9 @@ cgroup v1. DIR is a new folder for its state. Only ~/.cache/zeppelin-cluster/rig
   install [kubernetes]      fill the cache; "up" does that, too
   up DIR [OPTION]...        start the box, with Docker
     --kubernetes            also start Kubernetes
+    --docker SOCKET         start no box, and use the Docker at this socket with this machine's
+                            client. It must have nothing of conf/docker, and no image of Zeppelin.
+                            "down" removes both, and leaves Docker's build cache
     --owner PID             run "down" when this process has ended
   base DIR ZEPPELIN_HOME    create a substitute for the base image of conf/docker/Dockerfile, with
                             this Zeppelin and the interpreter "sample" of the build
@@ -36,6 +39,7 @@ source "$root/dev/rig/install.sh"
 PATH=$PATH:/usr/sbin:/sbin
 umask 022
 box_path=/opt/tools/bin:/usr/sbin:/usr/bin:/sbin:/bin
+base_name=$(sed -n 's/^ARG ZEPPELIN=//p' "$root/conf/docker/Dockerfile")
 
 check() {
   local said
@@ -116,28 +120,42 @@ boot() {
 }
 
 up() {
-  local kubernetes='' owner='' said deadline
+  local kubernetes='' socket='' owner=''
   while (($#)); do
     case $1 in
       --kubernetes) kubernetes=kubernetes ;;
+      --docker) [[ -S ${2:-} ]] && socket=$(realpath -- "$2") && shift ;;
       --owner) [[ ${2:-} =~ ^[1-9][0-9]*$ ]] && owner=$2 && shift ;;
       *) false ;;
     esac || fail "cannot apply the option $1: see 'dev/rig.sh help'"
     shift
   done
   [[ ! -e $dir ]] || fail "$dir exists: name a new folder"
+  if [[ -z $socket ]]; then
+    start_box "$kubernetes"
+  else
+    [[ -z $kubernetes ]] || fail "Kubernetes needs the box: leave out --docker"
+    use_docker "$socket"
+  fi
+  # Without the caller's environment and session, so that it outlives what ends the owner.
+  [[ -z $owner ]] || env -i "PATH=$PATH" "HOME=$HOME" setsid --fork \
+    "$BASH" "$root/dev/rig.sh" --watch "$dir" "$owner" </dev/null &>/dev/null
+  [[ -z $kubernetes ]] || (run_as 0 bash /rig/kubernetes.sh)
+  trap - EXIT
+}
+
+# start_box [kubernetes]
+start_box() {
+  local said deadline
   [[ $dir != *[,:]* ]] || fail "an overlay cannot be in $dir: name a folder without comma and colon"
   check
-  install_all "$kubernetes"
+  install_parts box base ${1:+tools}
   mkdir -p -- "$dir"/{root,overlay}
   touch -- "$dir/groups"
   trap down EXIT
   install -d -o "$first_id" -g "$first_id" -- "$dir"/{upper,log}
   install -d -o $((first_id + 1000)) -g $((first_id + 1000)) -- "$dir/work"
   create_groups
-  # Without the caller's environment and session, so that it outlives what ends the owner.
-  [[ -z $owner ]] || env -i "PATH=$PATH" "HOME=$HOME" setsid --fork \
-    "$BASH" "$root/dev/rig.sh" --watch "$dir" "$owner" </dev/null &>/dev/null
   said=$(join_groups && exec unshare --mount "$BASH" "$root/dev/rig.sh" --boot "$dir" </dev/null 2>&1) || true
   [[ -s $dir/log/init.pid ]] || fail "cannot start the box: $said"
   deadline=$((SECONDS + 60))
@@ -145,9 +163,39 @@ up() {
     ((SECONDS < deadline)) || fail "Docker does not start: $(tail -n 20 -- "$dir/log/dockerd.log")"
     sleep 0.2
   done
-  [[ -z $kubernetes ]] || (run_as 0 bash /rig/kubernetes.sh)
-  trap - EXIT
 }
+
+# ---- A Docker that already runs.
+
+# own_objects SOCKET: prints the kind and the name of each object that the tests could have created.
+own_objects() {
+  local kind
+  for kind in 'container ls --all' 'volume ls' 'network ls' 'image ls'; do
+    # shellcheck disable=SC2086 # several words
+    docker --host "unix://$1" $kind --quiet --filter label=com.docker.compose.project=zeppelin-cluster |
+      sort -u | sed "s/^/${kind%% *} /" || return
+  done
+  docker --host "unix://$1" image ls --format 'image {{.Repository}}:{{.Tag}}' "$base_name"
+}
+
+use_docker() {
+  local present
+  present=$(own_objects "$1") || fail "the Docker at $1 does not answer"
+  [[ -z $present ]] || fail "the tests would replace these objects of $1: use another Docker"$'\n'"$present"
+  install_parts base
+  install -d -o 1000 -g 1000 -- "$dir/work"
+  ln -s -- "$1" "$dir/docker"
+  trap down EXIT
+}
+
+remove_objects() {
+  local kind name
+  own_objects "$dir/docker" | while read -r kind name; do
+    docker --host "unix://$dir/docker" "$kind" rm --force "$name" >/dev/null
+  done
+}
+
+# ---- The end.
 
 down_after() {
   while [[ -d /proc/$1 && -d $dir ]]; do sleep 1; done
@@ -156,8 +204,13 @@ down_after() {
 
 down() {
   [[ -e $dir ]] || return 0
-  [[ -f $dir/groups ]] || fail "$dir is no folder of a box: name the one that 'up' was given"
-  remove_groups
+  if [[ -L $dir/docker && -d $dir/work ]]; then
+    remove_objects
+  elif [[ -f $dir/groups ]]; then
+    remove_groups
+  else
+    fail "$dir is no folder of a rig: name the one that 'up' was given"
+  fi
   rm -rf --one-file-system -- "$dir"
 }
 
@@ -174,6 +227,10 @@ require_up() {
 # run_as UID COMMAND...
 run_as() {
   local home=/root
+  [[ ! -L $dir/docker ]] ||
+    exec setpriv "--reuid=$1" "--regid=$1" "--groups=$(stat -L -c %g -- "$dir/docker")" -- \
+      env -i "--chdir=$dir/work" "PATH=/usr/local/bin:$box_path" "HOME=$dir/work" LANG=C.UTF-8 \
+      "DOCKER_HOST=unix://$dir/docker" "${@:2}"
   ((!$1)) || home=$dir/work
   require_up
   join_groups
@@ -198,10 +255,10 @@ forward() {
 
 # Has the user, modes, variables and command of Zeppelin's image, and logs to standard output as it does.
 import_base() {
-  local built=$root/dev/home/target/zeppelin home=$dir/base/opt/zeppelin name variables
+  local built=$root/dev/home/target/zeppelin home=$dir/base/opt/zeppelin variables
   [[ -d $1/lib ]] || fail "'$1' has no folder lib: give an unpacked release of Zeppelin"
   [[ -d $built ]] || fail "$built is missing: run 'mvn -DskipTests package'"
-  name=$(sed -n 's/^ARG ZEPPELIN=//p' "$root/conf/docker/Dockerfile")
+  (run_as 0 true)
   variables='HOME=/opt/zeppelin ZEPPELIN_HOME=/opt/zeppelin ZEPPELIN_ADDR=0.0.0.0 LANG=C.UTF-8'
   variables+=' JAVA_HOME=/usr/lib/jvm/java-11 PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
   # Unlike the original. JVMs start in half the time.
@@ -220,19 +277,22 @@ import_base() {
   chmod 775 -- "$home"
   tar -c --numeric-owner -C "$base_root" . -C "$dir/base" ./opt/zeppelin |
     (run_as 0 docker import -c "ENV $variables" -c 'USER 1000' -c 'WORKDIR /opt/zeppelin' -c 'EXPOSE 8080' \
-      -c 'ENTRYPOINT ["/usr/bin/tini", "--"]' -c 'CMD ["bin/zeppelin.sh"]' - "$name")
+      -c 'ENTRYPOINT ["/usr/bin/tini", "--"]' -c 'CMD ["bin/zeppelin.sh"]' - "$base_name")
   rm -rf -- "$dir/base"
 }
 
 [[ -z ${2:-} ]] || dir=$(realpath -m -- "$2")
 case ${1:-}:$# in
   check:1) check ;;
-  install:1) install_all ;;
-  install:2) [[ $2 == kubernetes ]] || fail "cannot install '$2': see 'dev/rig.sh help'"; install_all "$2" ;;
+  install:1) install_parts box base ;;
+  install:2)
+    [[ $2 == kubernetes ]] || fail "cannot install '$2': see 'dev/rig.sh help'"
+    install_parts box base tools
+    ;;
   up:[2-9]) up "${@:3}" ;;
   --boot:2) boot ;;
   --watch:3) down_after "$3" ;;
-  base:3) require_up && import_base "$3" ;;
+  base:3) import_base "$3" ;;
   run:[3-9] | run:??*) run_as 1000 "${@:3}" ;;
   run-as-root:[3-9] | run-as-root:??*) run_as 0 "${@:3}" ;;
   forward:4) forward "$3" "$4" ;;

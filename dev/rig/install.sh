@@ -105,14 +105,16 @@ install_programs() {
     debootstrap debian-archive-keyring socat
 }
 
-# install_all [kubernetes]
-install_all() {
+# install_parts box|base|tools...
+install_parts() {
+  local part
+  local -A folders=([box]=$box_root [base]=$base_root [tools]=$tools)
   mkdir -p -- "$cache"
   {
     flock 3
     install_programs >&2
-    cached "$box_root" create_box
-    cached "$base_root" create_base
-    [[ -z ${1:-} ]] || cached "$tools" create_tools
+    for part in "$@"; do
+      cached "${folders[$part]}" "create_$part"
+    done
   } 3>"$cache/lock"
 }
