@@ -19,8 +19,10 @@ COPY lib /opt/zeppelin-cluster/lib
 # Not all of conf, which can contain the secret of compose.yaml.
 COPY conf/log4j-audit.properties /opt/zeppelin-cluster/conf/
 COPY conf/docker/adapt.sh /opt/zeppelin-cluster/conf/docker/
-# The volume of the cluster gets the owner of this directory.
-RUN /opt/zeppelin-cluster/bin/install.sh /opt/zeppelin \
+# COPY keeps the modes that the umask has given the unpacked files. The volume of the cluster gets
+# the owner of its directory.
+RUN chmod -R a+rX /opt/zeppelin-cluster \
+  && /opt/zeppelin-cluster/bin/install.sh /opt/zeppelin \
   && bash /opt/zeppelin-cluster/conf/docker/adapt.sh /opt/zeppelin \
   && install -d -o 1000 -g 0 -m 770 /opt/zeppelin/cluster
 USER 1000

@@ -1,9 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Three servers on one machine, to try the cluster in containers. There are no logins, so only this
-# machine can reach them. Run this in an unpacked release of the module:
-#   (umask 077 && openssl rand -base64 32 >conf/docker/secret)
-#   docker compose -f conf/docker/compose.yaml up --build
+# machine can reach them. docs/docker.md has the commands.
 
 name: zeppelin-cluster
 
@@ -17,10 +15,17 @@ x-server: &server
     ZEPPELIN_CLUSTER_SECRET_FILE: /run/secrets/zeppelin-cluster
     # "restore" writes permissions, interpreter settings and credentials to this directory.
     ZEPPELIN_CONFIG_FS_DIR: /opt/zeppelin/cluster/conf
+    # On one machine, an interpreter process that does not answer has ended with its container.
+    ZEPPELIN_CLUSTER_INTERPRETER_GRACE_MS: 10s
     # For the audit log:
     # JAVA_OPTS: -Dzeppelin.audit.logger=DEBUG,audit
   secrets: [zeppelin-cluster]
+  restart: on-failure
   stop_grace_period: 1m
+  healthcheck:
+    test: [CMD, wget, --no-proxy, -qO-, "http://localhost:8080/health/readiness"]
+    interval: 3s
+    start_period: 5m
 
 services:
   zeppelin1:
