@@ -13,6 +13,8 @@ permissions:
 env:
   # The servers on simulated machines run as another user, who must be able to read the release.
   XDG_CACHE_HOME: /var/tmp/cache
+  # These machines have a Docker, but no cgroup v1 for the box of dev/rig.sh.
+  RIG_DOCKER_SOCKET: /var/run/docker.sock
 
 jobs:
   group:
@@ -22,7 +24,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        group: [short, storage, interpreters, security, installation, operations, faults, current, hadoop]
+        group: [short, storage, interpreters, security, installation, operations, faults, containers, current, hadoop]
     steps:
       - uses: actions/checkout@v4
         with:
@@ -35,7 +37,7 @@ jobs:
           java-version: 17
       - uses: mamba-org/setup-micromamba@v2
       - run: dev/download-zeppelin.sh 0.12.1
-      - run: sudo --preserve-env=JAVA_HOME,XDG_CACHE_HOME env "PATH=$PATH" .ci/run ${{ matrix.group }}
+      - run: sudo --preserve-env=JAVA_HOME,XDG_CACHE_HOME,RIG_DOCKER_SOCKET env "PATH=$PATH" .ci/run ${{ matrix.group }}
       # Also after a success, because a class can have passed only at its repetition.
       - if: always()
         run: sudo chown -R "$USER" target/ci

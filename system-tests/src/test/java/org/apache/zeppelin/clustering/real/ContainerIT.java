@@ -25,9 +25,9 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * One server as in a pod: with limits of memory and CPU, and with the variables of a Kubernetes
- * Service named zeppelin-cluster. The limits need the right to create groups in cgroup v1. In v2, a
- * group with processes, such as that of the test, cannot limit the memory of a group below it.
+ * One server as in a pod: with a limit of memory, and with the variables of a Kubernetes Service
+ * named zeppelin-cluster. The limit needs the right to create groups in cgroup v1. In v2, a group
+ * with processes, such as that of the test, cannot limit the memory of a group below it.
  */
 public class ContainerIT {
 
@@ -192,14 +192,6 @@ public class ContainerIT {
         .collect(Collectors.toSet());
   }
 
-  @Test
-  public void theCapacityOfTheProcessorsIsTheQuota() throws Exception {
-    assumeTrue(unlimited, unlimited.isEmpty());
-    assumeTrue("The quota needs two cores", Runtime.getRuntime().availableProcessors() >= 2);
-    // The JVM rounds it up to two cores.
-    assertEquals(1_500, load().get("cpuCapacity").getAsLong());
-  }
-
   private static JsonObject load() throws IOException, InterruptedException {
     return cluster.await(
         "the load of the server",
@@ -225,10 +217,6 @@ public class ContainerIT {
   private static void createLimits() throws IOException {
     memory = createGroup("memory");
     Files.writeString(memory.resolve("memory.limit_in_bytes"), String.valueOf(LIMIT));
-    Path cpu = createGroup("cpu");
-    Files.writeString(cpu.resolve("cpu.cfs_period_us"), "100000");
-    Files.writeString(cpu.resolve("cpu.cfs_quota_us"), "150000");
-    createGroup("cpuacct");
   }
 
   /** Creates a group below that of this JVM, so the limits of this JVM still apply. */

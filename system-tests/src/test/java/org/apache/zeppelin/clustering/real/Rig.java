@@ -21,6 +21,9 @@ final class Rig implements AutoCloseable {
 
   private static final String SCRIPT = Released.ROOT.resolve("dev/rig.sh").toString();
 
+  /** Of a Docker that already runs, for machines that cannot run the box; usually empty. */
+  private static final String SOCKET = System.getenv().getOrDefault("RIG_DOCKER_SOCKET", "");
+
   /** For each command. The first start installs the packages. */
   private static final long LIMIT_MINUTES = 15;
 
@@ -33,17 +36,21 @@ final class Rig implements AutoCloseable {
 
   /** Starts Docker, or skips the test if this machine cannot run it. */
   static Rig docker() throws IOException, InterruptedException {
-    return start();
+    return SOCKET.isEmpty() ? inBox() : start("--docker", SOCKET);
   }
 
   /** Starts Docker and Kubernetes, or skips the test if this machine cannot run them. */
   static Rig kubernetes() throws IOException, InterruptedException {
-    return start("--kubernetes");
+    return inBox("--kubernetes");
+  }
+
+  private static Rig inBox(String... options) throws IOException, InterruptedException {
+    Result check = execute(List.of(SCRIPT, "check"), null);
+    assumeTrue(check.output.strip(), check.status == 0);
+    return start(options);
   }
 
   private static Rig start(String... options) throws IOException, InterruptedException {
-    Result check = execute(List.of(SCRIPT, "check"), null);
-    assumeTrue(check.output.strip(), check.status == 0);
     long pid = ProcessHandle.current().pid();
     // The usual temporary directory can be a tmpfs, which is too small for images.
     Rig rig = new Rig(Path.of("/var/tmp", "rig-" + pid + "-" + System.nanoTime()));
@@ -126,6 +133,18 @@ final class Rig implements AutoCloseable {
       forward("127.0.0.1", cluster.port + n, servers.get(n));
     }
     return cluster;
+  }
+
+  /** A client for the servers that {@link #docker} publishes at this port and the next ones. */
+  RealCluster published(int port, int servers) throws IOException, InterruptedException {
+    if (!SOCKET.isEmpty()) {
+      return Launcher.USUAL.at(dir, server -> "localhost", port, Map.of());
+    }
+    List<String> addresses = new ArrayList<>();
+    for (int n = 0; n < servers; n++) {
+      addresses.add("127.0.0.1:" + (port + n));
+    }
+    return cluster(addresses);
   }
 
   @Override
