@@ -2,10 +2,14 @@
 package org.apache.zeppelin.clustering.cli;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.words.Words;
 
 /**
  * Decides the steps of a rolling restart: one server after the other, the leader last. Each call of
@@ -41,6 +45,14 @@ final class RollingRestart {
     }
   }
 
+  /** What the administrator's command does to the interpreter processes of the machine. */
+  enum Effect {
+    KEEPS,
+    ENDS,
+    /** They are expected to keep running. If they do not, the restart stops. */
+    UNKNOWN
+  }
+
   private enum Phase {
     CHOOSE,
     EMPTY,
@@ -48,15 +60,18 @@ final class RollingRestart {
   }
 
   private final TreeSet<String> left;
+  private final Effect effect;
   private Phase phase = Phase.CHOOSE;
   private String current = "";
   private String formerStart = "";
+  private Set<String> formerProcesses = Set.of();
 
   /**
    * @param servers ids of the servers to restart
    */
-  RollingRestart(Collection<String> servers) {
+  RollingRestart(Collection<String> servers, Effect effect) {
     this.left = new TreeSet<>(servers);
+    this.effect = effect;
   }
 
   /** The servers that are not restarted yet, with the one that is being restarted. */
@@ -66,8 +81,9 @@ final class RollingRestart {
 
   /**
    * @param servers answer to {@code GET servers}
+   * @param processes those in the answer to {@code GET status}
    */
-  Step next(List<Json> servers) {
+  Step next(List<Json> servers, List<Json> processes) {
     if (phase == Phase.CHOOSE) {
       return choose(servers);
     }
@@ -75,7 +91,14 @@ final class RollingRestart {
     if (server.isEmpty()) {
       return fail("is no longer a member of the cluster");
     }
-    return phase == Phase.EMPTY ? emptied(server.get()) : returned(server.get(), servers);
+    Set<String> onMachine =
+        processes.stream()
+            .filter(each -> each.get("machine").text().equals(current))
+            .map(each -> each.get("interpreterGroupId").text() + " " + each.get("pid").text())
+            .collect(Collectors.toSet());
+    return phase == Phase.EMPTY
+        ? emptied(server.get(), onMachine)
+        : returned(server.get(), servers, onMachine);
   }
 
   private Step choose(List<Json> servers) {
@@ -105,7 +128,7 @@ final class RollingRestart {
     return new Step(Kind.DRAIN, current, "");
   }
 
-  private Step emptied(Json server) {
+  private Step emptied(Json server, Set<String> onMachine) {
     if (!server.get("state").text().equals("DRAINING")) {
       return fail("is not drained any more: it was stopped or restarted, or the drain cancelled");
     }
@@ -116,12 +139,20 @@ final class RollingRestart {
     if (!remaining.canStop()) {
       return waiting(remaining.text());
     }
+    if (effect == Effect.ENDS && !onMachine.isEmpty()) {
+      // At its time limit, the drain hands busy processes to other servers.
+      return waiting(
+          "still has "
+              + Words.count(onMachine.size(), "process")
+              + " on its machine: see 'zeppelin-cluster processes' and 'zeppelin-cluster stop'");
+    }
     phase = Phase.RETURN;
+    formerProcesses = onMachine;
     formerStart = server.get("startTime").text();
     return new Step(Kind.RESTART, current, "");
   }
 
-  private Step returned(Json server, List<Json> servers) {
+  private Step returned(Json server, List<Json> servers, Set<String> onMachine) {
     boolean same = server.get("startTime").text().equals(formerStart);
     if (!isOnline(server)) {
       return waiting(
@@ -136,6 +167,14 @@ final class RollingRestart {
       return waiting("reads notes from the other servers");
     }
     left.remove(current);
+    if (effect == Effect.UNKNOWN
+        && !formerProcesses.isEmpty()
+        && Collections.disjoint(formerProcesses, onMachine)) {
+      return fail(
+          "is restarted, but has lost all interpreter processes of its machine, with their"
+              + " variables and running paragraphs. If the command ends them, as a reboot does, add"
+              + " --processes restart");
+    }
     phase = Phase.CHOOSE;
     return choose(servers);
   }

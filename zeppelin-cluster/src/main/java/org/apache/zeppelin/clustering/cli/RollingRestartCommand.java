@@ -4,7 +4,9 @@ package org.apache.zeppelin.clustering.cli;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.cli.RollingRestart.Effect;
 import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
@@ -24,6 +26,8 @@ import picocli.CommandLine.Parameters;
     })
 final class RollingRestartCommand extends ClusterCommand {
 
+  private static final Pattern REBOOT = Pattern.compile("reboot|shutdown|poweroff|kexec");
+
   @Option(
       names = "--command",
       paramLabel = "COMMAND",
@@ -32,6 +36,15 @@ final class RollingRestartCommand extends ClusterCommand {
           "shell command that restarts one server, such as 'ssh {host} systemctl restart zeppelin'."
               + " {host} is the host of the server, {server} its host:port")
   private String command;
+
+  @Option(
+      names = "--processes",
+      paramLabel = "stay|restart",
+      description =
+          "stay: interpreter processes keep running. restart: they end after their runs, before"
+              + " the command starts (default: restart if the command contains reboot, shutdown,"
+              + " poweroff or kexec; otherwise stay)")
+  private DrainCommand.Processes processes;
 
   @Option(
       names = "--timeout",
@@ -50,10 +63,13 @@ final class RollingRestartCommand extends ClusterCommand {
 
   @Override
   int run(ClusterClient client) throws CommandException, InterruptedException {
-    RollingRestart restart = new RollingRestart(servers(client));
+    RollingRestart restart = new RollingRestart(servers(client), effect());
     try {
       run(client, restart);
     } catch (CommandException e) {
+      if (restart.left().isEmpty()) {
+        throw e;
+      }
       throw new CommandException(
           e.exitStatus(),
           e.getMessage()
@@ -64,6 +80,13 @@ final class RollingRestartCommand extends ClusterCommand {
     }
     say("All servers are restarted.");
     return ExitStatus.OK;
+  }
+
+  private Effect effect() {
+    if (processes == null) {
+      return REBOOT.matcher(command).find() ? Effect.ENDS : Effect.UNKNOWN;
+    }
+    return processes == DrainCommand.Processes.RESTART ? Effect.ENDS : Effect.KEEPS;
   }
 
   private List<String> servers(ClusterClient client) throws CommandException, InterruptedException {
@@ -79,6 +102,7 @@ final class RollingRestartCommand extends ClusterCommand {
   private void run(ClusterClient client, RollingRestart restart)
       throws CommandException, InterruptedException {
     Waiting waiting = new Waiting(err(), ticker(), timeoutSeconds);
+    boolean ends = effect() == Effect.ENDS;
     while (true) {
       RollingRestart.Step step = next(client, restart);
       switch (step.kind) {
@@ -86,10 +110,10 @@ final class RollingRestartCommand extends ClusterCommand {
           waiting.pause(step.text, "");
           continue;
         case DRAIN:
-          say(step.server + ": drain");
+          say(step.server + ": drain" + (ends ? ", and end its processes after their runs" : ""));
           client.post(
               "servers/" + ClusterClient.encode(step.server) + "/drain",
-              Json.object("processes", "stay"));
+              Json.object("processes", ends ? "restart" : "stay"));
           break;
         case RESTART:
           say(step.server + ": restart");
@@ -107,16 +131,14 @@ final class RollingRestartCommand extends ClusterCommand {
   /** While a server stops, the others can be without a leader for a moment. */
   private static RollingRestart.Step next(ClusterClient client, RollingRestart restart)
       throws CommandException, InterruptedException {
-    List<Json> servers;
     try {
-      servers = client.servers();
+      return restart.next(client.servers(), client.get("status").body().get("processes").items());
     } catch (CommandException e) {
       if (e.exitStatus() != ExitStatus.UNREACHABLE && e.exitStatus() != ExitStatus.PROBLEM) {
         throw e;
       }
       return new RollingRestart.Step(RollingRestart.Kind.WAIT, "", e.getMessage());
     }
-    return restart.next(servers);
   }
 
   private void execute(String server) throws CommandException, InterruptedException {

@@ -2,15 +2,19 @@
 package org.apache.zeppelin.clustering.cli;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
+import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -28,15 +32,81 @@ public class RollingRestartCommandTest extends Terminal {
         "[{\"id\":\"host1:6000\",\"state\":\"%s\",\"startTime\":\"%d\"%s}]", state, start, fields);
   }
 
-  private int run(String command) {
-    return execute(
-        Main.commandLine(new FakeTicker()),
-        "rolling-restart",
-        "--command",
-        command,
-        "--timeout=5",
-        "--url",
-        server.url());
+  private int run(String command, String... options) {
+    List<String> words = new ArrayList<>(List.of("rolling-restart", "--command", command));
+    words.addAll(List.of("--timeout=5", "--url", server.url()));
+    words.addAll(List.of(options));
+    return execute(Main.commandLine(new FakeTicker()), words.toArray(new String[0]));
+  }
+
+  private static String status(int... pids) {
+    return IntStream.of(pids)
+        .mapToObj(pid -> "{\"machine\":\"host1:6000\",\"pid\":" + pid + "}")
+        .collect(Collectors.joining(",", "{\"processes\":[", "]}"));
+  }
+
+  @Before
+  public void noProcessAtFirst() {
+    server.on("GET status", status());
+  }
+
+  /** The arguments are the answers to {@code GET status} after the drain and after the start. */
+  private void restartsWith(String drained, String started) {
+    drainsWith(drained);
+    server.on("GET servers", servers("ONLINE", 2, "")).on("GET status", started);
+  }
+
+  private void drainsWith(String status) {
+    server
+        .on("POST servers/host1:6000/drain", "null")
+        .on("GET servers", servers("ONLINE", 1, ""))
+        .on("GET servers", servers("ONLINE", 1, ""))
+        .on("GET servers", servers("DRAINING", 1, EMPTY))
+        .on("GET status", status);
+  }
+
+  private void assertDrained(String processes) {
+    String drain = "POST servers/host1:6000/drain {\"processes\":\"" + processes + "\"}";
+    assertTrue(server.requests().toString(), server.requests().contains(drain));
+  }
+
+  @Test
+  public void theProcessesEndBeforeAReboot() {
+    restartsWith(status(), status());
+    assertEquals(err.toString(), ExitStatus.OK, run("true ssh {host} 'patch && reboot'"));
+    assertDrained("restart");
+  }
+
+  @Test
+  public void theProcessesEndOnRequest() {
+    restartsWith(status(), status());
+    assertEquals(err.toString(), ExitStatus.OK, run("true", "--processes", "restart"));
+    assertDrained("restart");
+  }
+
+  /** At its time limit, a drain leaves a busy process running under another manager. */
+  @Test
+  public void aMachineWithAProcessIsNotRebooted() {
+    Path done = folder.getRoot().toPath().resolve("done");
+    drainsWith(status(7));
+    assertEquals(ExitStatus.PROBLEM, run("echo shutdown -r >" + done));
+    assertFalse(Files.exists(done));
+    assertTrue(err.toString(), err.toString().contains("1 process on its machine"));
+  }
+
+  @Test
+  public void aCommandThatEndsTheProcessesIsNoSuccess() {
+    restartsWith(status(7, 8), status(9));
+    assertEquals(ExitStatus.PROBLEM, run("true"));
+    assertTrue(err.toString(), err.toString().contains("--processes restart"));
+    assertFalse(out.toString(), out.toString().contains("All servers are restarted."));
+  }
+
+  @Test
+  public void oneOfTheProcessesMayEndMeanwhile() {
+    restartsWith(status(7, 8), status(8));
+    assertEquals(err.toString(), ExitStatus.OK, run("true"));
+    assertDrained("stay");
   }
 
   @Test

@@ -18,7 +18,8 @@ public class RollingRestartTest {
   private static final String BUSY = "'left':{'notes':1,'processes':0,'runs':0}";
   private static final String EMPTY = "'left':{'notes':0,'processes':0,'runs':0}";
 
-  private final RollingRestart restart = new RollingRestart(List.of("a:1", "b:1", "c:1"));
+  private final RollingRestart restart =
+      new RollingRestart(List.of("a:1", "b:1", "c:1"), RollingRestart.Effect.UNKNOWN);
 
   private static String server(String id, String state, int start, String... fields) {
     return String.format(
@@ -31,7 +32,7 @@ public class RollingRestartTest {
 
   private Step next(String... servers) {
     String text = "[" + String.join(",", servers) + "]";
-    return restart.next(Json.parse(text.replace('\'', '"')).items());
+    return restart.next(Json.parse(text.replace('\'', '"')).items(), List.of());
   }
 
   private void expect(Kind kind, String server, Step step) {
