@@ -235,6 +235,7 @@ public final class BackupRestore {
   /** Only moves the previous data aside, for the servers that get the backup from another one. */
   public void empty() throws IOException {
     requireSeparate();
+    places.requireLastingNotebook();
     // Servers can share the directory of notes, to which another one has just restored.
     Path notebook = places.notebook();
     boolean restored =

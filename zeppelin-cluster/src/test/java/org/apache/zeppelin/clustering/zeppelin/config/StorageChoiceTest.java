@@ -138,6 +138,7 @@ public class StorageChoiceTest {
 
     String refusal = assertThrows(IOException.class, () -> restore(backup, "auto")).getMessage();
     assertHas(refusal, "Nothing was changed", "Mount", COPY + " to true");
+    assertEquals(refusal, assertThrows(IOException.class, restorer("auto")::empty).getMessage());
     assertTrue(Files.exists(member));
 
     restore(backup, "true");
@@ -146,12 +147,15 @@ public class StorageChoiceTest {
   }
 
   private void restore(Path backup, String copy) throws IOException {
+    restorer(copy).restore(backup, null, false);
+  }
+
+  private BackupRestore restorer(String copy) {
     ZeppelinConfiguration zeppelin = settings(Map.of(COPY, copy)).zeppelin();
     when(zeppelin.getZeppelinHome()).thenReturn(home.getRoot().toString());
     when(zeppelin.getConfigFSDir(true)).thenReturn("conf");
     when(zeppelin.getConfDir()).thenReturn("conf");
-    new BackupRestore(new DataPlaces(zeppelin), Instant.EPOCH, line -> {})
-        .restore(backup, null, false);
+    return new BackupRestore(new DataPlaces(zeppelin), Instant.EPOCH, line -> {});
   }
 
   @Test
