@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.confinement.FileRules;
+import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,11 +40,16 @@ public final class WithheldFiles {
           Settings.BACKUP_DIR,
           Settings.NOTES_COPY_DIR);
 
-  /** With their copies. A process gets its configuration from its server, without the secrets. */
+  /**
+   * With their copies, also those that a restore has moved aside. A process gets its configuration
+   * from its server, without the secrets.
+   */
   private static final Predicate<String> OF_SERVER =
       Pattern.compile(
               "^(zeppelin-cluster\\.options|zeppelin-site\\.xml|shiro.*\\.ini"
-                  + "|interpreter\\.json|credentials\\.json|notebook-authorization\\.json)")
+                  + "|interpreter\\.json|credentials\\.json|notebook-authorization\\.json|"
+                  + Pattern.quote(NoteFiles.ASIDE)
+                  + ")")
           .asPredicate();
 
   private static final Pattern SSH_KEY =

@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
@@ -64,6 +65,13 @@ public class WithheldFilesTest {
     assertTrue(withholds(backups));
     assertTrue(withholds(Files.createDirectory(conf.resolve("data"))));
     assertFalse(withholds(conf));
+  }
+
+  @Test
+  public void theCredentialsThatARestoreHasMovedAsideStay() throws IOException {
+    Path aside = Files.createDirectory(conf.resolve(NoteFiles.ASIDE + "2027-01-05T122818Z"));
+    assertTrue(withholds(aside));
+    assertTrue(new WithheldFiles(settings, List.of()).all(List.of(conf)).contains(aside));
   }
 
   @Test
