@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
     name = "recover",
     description = {
       "Makes a stopped server the first member of a new cluster with its data: after the loss of a"
-          + " majority, or for other host names. Run this as the user that runs Zeppelin.",
+          + " majority, after a rollback of the disks, or for other host names. All logins and API"
+          + " tokens end. Run this as the user that runs Zeppelin.",
       "Nothing is deleted. The former data stay in a folder named .before-recover-TIME. If the disk lacks data, nothing is changed, and the exit status is 1."
     })
 final class RecoverCommand extends Subcommand {
@@ -32,6 +33,14 @@ final class RecoverCommand extends Subcommand {
       required = true,
       description = "all members, this server first; it adds the others when they start")
   private List<String> members;
+
+  @Option(
+      names = "--permissions",
+      paramLabel = "FILE",
+      description =
+          "a notebook-authorization.json that is newer than this disk. Users lose the rights that"
+              + " it does not give them. Notes that it lacks are left to their owners")
+  private Path permissions;
 
   @Option(names = "--force", description = "also use a disk that lacks data; the output names them")
   private boolean force;
@@ -54,7 +63,8 @@ final class RecoverCommand extends Subcommand {
                 StoppedServer.class.getName(),
                 StoppedServer.RECOVER,
                 from.toString(),
-                String.valueOf(force)));
+                String.valueOf(force),
+                permissions == null ? "" : permissions.toAbsolutePath().toString()));
     command.addAll(Settings.ADDR.parse(String.join(",", members), from));
     return new ZeppelinJvm(home == null ? from.getParent() : home).run(command, "", out());
   }

@@ -10,13 +10,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.apache.shiro.session.Session;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
 import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
@@ -196,5 +199,12 @@ public final class SharedLogins {
     tickets.sweep();
     moves.sweep();
     users.sweepTokens();
+  }
+
+  /** Returns the commands that end all logins, for metadata that may have missed the end of one. */
+  public static List<Command> endAll(MetadataView view) {
+    return view.versions(Schema.LOGINS).keySet().stream()
+        .map(Schema.LOGINS::remove)
+        .collect(Collectors.toList());
   }
 }

@@ -69,12 +69,13 @@ public final class UnlockFiles {
     new DurableFiles().move(file, file.resolveSibling(file.getFileName() + USED));
   }
 
-  private static Map<String, Permission> read(Path file) throws IOException {
+  /** Reads a copy of Zeppelin's file of permissions. Returns its entries by note id. */
+  public static Map<String, Permission> read(Path file) throws IOException {
     try {
       return ZeppelinPermissions.withStoredIds(ZeppelinPermissions.parse(file));
     } catch (RuntimeException e) {
       throw new IOException(
-          file + " unlocks no note, because it is no copy of " + FormerPermissions.FILE, e);
+          file + " changes no note, because it is no copy of " + FormerPermissions.FILE, e);
     }
   }
 

@@ -12,9 +12,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.access.LaterPermissions;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.login.SharedLogins;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.raft.ForcedCluster;
@@ -28,12 +30,13 @@ import org.apache.zeppelin.clustering.storage.transfer.FileNames;
 import org.apache.zeppelin.clustering.storage.transfer.GitMirror;
 import org.apache.zeppelin.clustering.storage.transfer.ProgressLines;
 import org.apache.zeppelin.clustering.words.Words;
+import org.apache.zeppelin.clustering.zeppelin.access.UnlockFiles;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.clustering.zeppelin.config.DataPlaces;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
-/** Row<StoreEntry> point of the JVM that exports, restores or recovers the data of a server. */
+/** Entry point of the JVM that exports, restores or recovers the data of a server. */
 @TouchesZeppelin("read the settings without starting a server")
 public final class StoppedServer {
 
@@ -48,7 +51,10 @@ public final class StoppedServer {
 
   public static final String EMPTY = "empty";
 
-  /** Followed by the directory of the server, {@code true} to accept a loss, and members. */
+  /**
+   * Followed by the directory of the server, {@code true} to accept a loss, a newer file of
+   * permissions or an empty text, and members.
+   */
   public static final String RECOVER = "recover";
 
   private static final int OK = 0;
@@ -92,13 +98,14 @@ public final class StoppedServer {
       return recover(
           Path.of(arguments[1]),
           Boolean.parseBoolean(arguments[2]),
-          List.of(arguments).subList(3, arguments.length));
+          Optional.of(arguments[3]).filter(file -> !file.isEmpty()).map(Path::of),
+          List.of(arguments).subList(4, arguments.length));
     }
     StoredMetadata.requireStopped(places.cluster());
     BackupRestore restore = new BackupRestore(places, Instant.now(), this::say);
     if (arguments[0].equals(EMPTY)) {
       restore.empty();
-      say("This server has no data. Restore the backup on another one, then start all servers.");
+      say("This server has no data. In a cluster, it gets them from the other servers.");
       return OK;
     }
     ProgressLines progress =
@@ -180,7 +187,9 @@ public final class StoppedServer {
     return lacks.isEmpty() ? OK : INCOMPLETE;
   }
 
-  private int recover(Path directory, boolean force, List<String> members) throws IOException {
+  private int recover(
+      Path directory, boolean force, Optional<Path> permissions, List<String> members)
+      throws IOException {
     ForcedCluster cluster = new ForcedCluster(directory, members, Instant.now());
     StoredMetadata metadata = cluster.read();
     if (metadata.view().index() == 0) {
@@ -189,6 +198,12 @@ public final class StoppedServer {
     List<String> lacks = new ArrayList<>(metadata.lacks());
     Path notes = directory.resolve("notes");
     List<Command> changes = new ArrayList<>(List.of(GitMirror.forget()));
+    changes.addAll(SharedLogins.endAll(metadata.view()));
+    List<Command> revoked =
+        permissions.isEmpty()
+            ? List.of()
+            : LaterPermissions.revoke(metadata.view(), UnlockFiles.read(permissions.get()));
+    changes.addAll(revoked);
     Optional<Row<StoreEntry>> store = metadata.view().row(Schema.NOTE_STORE);
     if (store.isPresent()) {
       changes.addAll(new Replicas(store.get()).alone(members.get(0), metadata.server()));
@@ -220,11 +235,13 @@ public final class StoppedServer {
             + ", the first member of a new cluster."
             + (lacks.isEmpty() ? "" : " It lacks:"),
         lacks);
+    permissions.ifPresent(file -> say("Notes with changed permissions: " + revoked.size()));
     say("The former data are in " + aside);
     say(
         "Set zeppelin.cluster.addr to "
             + String.join(",", members)
-            + " on all members, and start them. The others must have no zeppelin.cluster.dir.");
+            + " on all members, and start them. On each other one that has run before, first run"
+            + " 'zeppelin-cluster restore --empty'.");
     return OK;
   }
 
