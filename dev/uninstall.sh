@@ -12,7 +12,7 @@ usage: uninstall.sh [OPTION]... ZEPPELIN_HOME
 Restores the Zeppelin in ZEPPELIN_HOME to its state before install.sh. Later changes of
 zeppelin-env.sh and the data of the cluster are kept. If there are such data, Zeppelin's own
 settings from install.sh stay in effect, because the data need them: the key of the credentials,
-for example.
+for example. The lines of shiro.ini that need the module become comments.
 
   --conf DIR         Zeppelin's conf folder (default: the folder that install.sh used)
   --export DIR       first write the notes with their history, the settings and the credentials of
@@ -55,6 +55,21 @@ restore_env() {
     fi
   fi
   rm -f -- "$before"
+}
+
+# Zeppelin does not start while shiro.ini names a class of the module.
+disable_shiro_lines() {
+  local file names class='org\.apache\.zeppelin\.clustering\.'
+  file=$(follow "$conf/shiro.ini")
+  [[ -f $file ]] || return 0
+  names=$(sed -nE "s/^[[:space:]]*([A-Za-z0-9_]+)[[:space:]]*=[[:space:]]*$class.*/\1/p" "$file" |
+    paste -s -d '|' -)
+  [[ -n $names ]] || return 0
+  cp -p -- "$file" "$file$new"
+  sed -E "s/^[[:space:]]*(($names)[[:space:].=]|[^#;]*=[[:space:]]*[$]($names)[[:space:]]*\$)/#&/" \
+    "$file" >"$file$new"
+  mv -f -- "$file$new" "$file"
+  say "The lines of $file that need the module are comments now"
 }
 
 # Prints zeppelin.cluster.dir. Fails if only zeppelin-site.xml has it.
@@ -164,6 +179,7 @@ main() {
   data=$(say_data 2>&1)
   # In reverse order, so that Zeppelin never refers to a missing file. The marker is deleted last,
   # so that an interrupted run can be repeated.
+  disable_shiro_lines
   if needs_settings; then
     keep_settings
     kept="Zeppelin's own settings from install.sh are kept in $ours, which a line in $env reads"

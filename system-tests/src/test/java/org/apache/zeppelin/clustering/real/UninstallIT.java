@@ -99,6 +99,26 @@ public class UninstallIT extends InstallScripts {
     assertEquals(USERS_ENV, Files.readString(env()));
   }
 
+  /** Zeppelin does not start with a class that it lacks, and needs all other lines. */
+  @Test
+  public void uninstallingDisablesOnlyItsOwnLinesInShiroIni() throws Exception {
+    Path shiro = top.resolve("shiro.ini");
+    Files.createSymbolicLink(home.resolve("conf/shiro.ini"), shiro);
+    for (String example : List.of("shiro-cluster.ini", "shiro-ldap.ini", "shiro-oidc.ini")) {
+      String text = Files.readString(Balancer.conf(example)).replace("$sessionDAO", "$store");
+      text = text.replace("\nsessionDAO =", "\nstore =") + "other = $storeOfRealm\n";
+      Files.writeString(shiro, text);
+      Files.setPosixFilePermissions(shiro, PosixFilePermissions.fromString("rw-------"));
+      install(module("1.0"));
+      assertTrue(uninstall().contains(shiro.toString()));
+      assertEquals(
+          text.replaceAll("(?m)^(store|sessionManager\\.sessionDAO) =", "#$0"),
+          Files.readString(shiro));
+      assertEquals(
+          "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(shiro)));
+    }
+  }
+
   @Test
   public void uninstallingKeepsTheDataOfTheCluster() throws Exception {
     Path data = Files.createDirectory(home.resolve("cluster"));
