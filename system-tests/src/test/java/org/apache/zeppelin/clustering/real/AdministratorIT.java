@@ -6,10 +6,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assume.assumeTrue;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -314,58 +310,6 @@ public class AdministratorIT extends InstallScripts {
     succeed(tool("restore", top.resolve("last")));
     assertEquals("", startServer());
     assertHas(call("GET", "notebook", "").body(), "kept");
-  }
-
-  @Test
-  public void theWayBackToAPlainZeppelinWorksAsTheManualSays() throws Exception {
-    Logins.writeShared(home.resolve("conf/shiro.ini"));
-    Path key =
-        Files.writeString(top.resolve("key"), "zeppelin.credentials.encryptKey=0123456789abcdef");
-    succeed(
-        checked(
-            "zeppelin.cluster.addr=" + self,
-            "zeppelin.cluster.service.port=" + ports.get(1),
-            "zeppelin.notebook.cron.enable=true",
-            "zeppelin.notebook.public=false",
-            "--set-from " + key,
-            "--no-verify"));
-    assertEquals("", startServer());
-    Await.until("readiness", () -> http.get(url + "/health/readiness", 60).statusCode() == 200);
-    Caller ann = http.logIn(url, "ann", "spring", 60);
-    String note = body(ann, "POST", "notebook", Map.of("name", "kept", "notePath", "kept"));
-    body(ann, "POST", "notebook/cron/" + note, Map.of("cron", "0 0 3 * * ?"));
-    body(ann, "PUT", "credential", Map.of("entity", "db", "username", "a", "password", "s3cret"));
-    stopServer();
-
-    String manual = Files.readString(DEV.resolveSibling("docs/storage.md"));
-    String commands =
-        manual
-            .split("## Back to a plain Zeppelin", 2)[1]
-            .split("```(sh)?", 3)[1]
-            .replace("bin/", DEV + "/")
-            .replace("/backup/last", top.resolve("last").toString());
-    succeed(command("bash", "-c", commands));
-
-    assertEquals(List.of(), modules());
-    assertEquals("", startServer());
-    ann = http.logIn(url, "ann", "spring", 60);
-    assertHas(body(ann, "GET", "credential", null), "s3cret");
-    assertHas(body(ann, "GET", "notebook/cron/" + note, null), "0 0 3 * * ?");
-    // Zeppelin refuses this unless schedules are enabled.
-    body(ann, "POST", "notebook/cron/" + note, Map.of("cron", "0 0 4 * * ?"));
-    String later = body(ann, "POST", "notebook", Map.of("name", "later", "notePath", "later"));
-    Caller bob = http.logIn(url, "bob", "autumn", 60);
-    for (String each : List.of(note, later)) {
-      assertEquals(403, bob.get(url + "/api/notebook/" + each, 60).statusCode());
-    }
-  }
-
-  /** Returns the field "body" of a successful answer. */
-  private String body(Caller user, String method, String path, Object request) throws Exception {
-    HttpResponse<String> answer = user.sendJson(method, url + "/api/" + path, request, 60);
-    assertEquals(answer.body(), 200, answer.statusCode());
-    JsonElement body = new Gson().fromJson(answer.body(), JsonObject.class).get("body");
-    return body instanceof JsonPrimitive ? body.getAsString() : String.valueOf(body);
   }
 
   private String group() {

@@ -88,14 +88,22 @@ final class Belongings {
         user.post(server, "/notebook/import", Map.of("name", path, "paragraphs", List.of()))
             .getAsString();
     notes.put(id, note);
-    user.put(
-        server,
-        "/notebook/" + id + "/permissions",
-        RIGHTS.stream().collect(Collectors.toMap(right -> right, note::users)));
+    permit(server, id);
     revise(server, id, "first");
     revise(server, id, "größer");
     write(server, id, "%sample echo last of " + path);
     return id;
+  }
+
+  private void permit(int server, String id) throws IOException, InterruptedException {
+    Map<String, List<String>> rights =
+        RIGHTS.stream().collect(Collectors.toMap(right -> right, notes.get(id)::users));
+    owner(id).put(server, "/notebook/" + id + "/permissions", rights);
+  }
+
+  void makePrivate(int server, String id) throws IOException, InterruptedException {
+    notes.get(id).secret = true;
+    permit(server, id);
   }
 
   String write(int server, String id, String text) throws Exception {
@@ -162,6 +170,13 @@ final class Belongings {
     credentials.computeIfAbsent(user, any -> new TreeMap<>()).put(entity, password);
   }
 
+  /** Enters the credentials of the user again. */
+  void storeAgain(String user) throws Exception {
+    for (Map.Entry<String, String> each : Map.copyOf(credentials.get(user)).entrySet()) {
+      store(1, user, each.getKey(), each.getValue());
+    }
+  }
+
   /** Compares everything on each server, and waits for a scheduled run. */
   void compare(int servers) throws Exception {
     for (int server = 1; server <= servers; server++) {
@@ -200,7 +215,7 @@ final class Belongings {
     }
   }
 
-  private void compareNote(int server, String id) throws Exception {
+  void compareNote(int server, String id) throws Exception {
     Note note = notes.get(id);
     RealCluster owner = owner(id);
     String where = note.path + " on server " + server;

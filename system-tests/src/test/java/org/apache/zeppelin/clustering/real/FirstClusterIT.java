@@ -7,13 +7,11 @@ import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,10 +31,6 @@ public class FirstClusterIT extends InstallScripts {
   private static final String JAVA = System.getProperty("java.home");
   private static final String ZEPPELIN =
       System.getProperty("cluster.zeppelin", System.getProperty("zeppelin.home"));
-
-  /** The groups are the machine, the prompt, the command and the shown output. */
-  private static final Pattern STEP =
-      Pattern.compile("(?ms)^(\\w+)([$#]) (.*?[^\\\\])\n(.*?)(?=^\\w+[$#] |^```)");
 
   private static final Pattern COPY = Pattern.compile("scp -pq (\\w+):(\\S+) (\\S+)");
 
@@ -62,10 +56,7 @@ public class FirstClusterIT extends InstallScripts {
   public void bootMachines() throws Exception {
     assumeTrue("machines need root", RealCluster.hasMachines());
     assumeTrue("needs HAProxy", Files.exists(Path.of("/usr/sbin/haproxy")));
-    try (DirectoryStream<Path> archives =
-        Files.newDirectoryStream(DEV.resolveSibling("distribution/target"), "*-bin.tar.gz")) {
-      archive = archives.iterator().next();
-    }
+    archive = Manual.archive();
     environment.put("JAVA_HOME", JAVA);
     script(top.resolve("daemon"), "#!/bin/bash", DAEMON);
     subnet = succeed(command(RealCluster.machineScript(), "add-subnet", top)).strip();
@@ -120,14 +111,15 @@ public class FirstClusterIT extends InstallScripts {
 
   @Test
   public void eachCommandPrintsWhatThePageShows() throws Exception {
-    String version =
-        archive.getFileName().toString().replaceAll("^zeppelin-cluster-|-bin\\.tar\\.gz$", "");
-    String page =
-        Files.readString(DEV.resolveSibling("docs/first-cluster.md")).replace("VERSION", version);
-    List<MatchResult> steps = STEP.matcher(page).results().collect(Collectors.toList());
+    String version = Manual.version();
+    List<Manual.Command> steps =
+        Manual.blocks("first-cluster.md").stream()
+            .flatMap(block -> block.commands.stream())
+            .map(step -> step.with(text -> text.replace("VERSION", version)))
+            .collect(Collectors.toList());
     assertFalse("the page has no commands", steps.isEmpty());
-    for (MatchResult step : steps) {
-      if (step.group(3).endsWith("zeppelin-daemon.sh start")) {
+    for (Manual.Command step : steps) {
+      if (step.text.endsWith("zeppelin-daemon.sh start")) {
         Turns.inTurn(() -> start(step));
       } else {
         play(step);
@@ -136,60 +128,46 @@ public class FirstClusterIT extends InstallScripts {
   }
 
   /** Waits without the command line, whose JVMs would take the processors from the servers. */
-  private void start(MatchResult step) throws IOException, InterruptedException {
+  private void start(Manual.Command step) throws IOException, InterruptedException {
     play(step);
     Launcher.USUAL.at(top, server -> address("host1"), 8080, Map.of()).awaitOnline(1);
   }
 
-  private void play(MatchResult step) throws IOException, InterruptedException {
-    for (String host : step.group(1).equals("all") ? SERVERS : List.of(step.group(1))) {
+  private void play(Manual.Command step) throws IOException, InterruptedException {
+    for (String host : step.machine.equals("all") ? SERVERS : List.of(step.machine)) {
       try {
-        type(host, step.group(2), step.group(3), step.group(4));
+        type(host, step);
       } catch (Exception | AssertionError e) {
         String logs = run(shell(host, "#", "tail -n 30 /opt/zeppelin/logs/*")).said;
         throw new AssertionError(
-            step.group() + "but " + host + " printed:\n" + last.said + "Its logs:\n" + logs, e);
+            step + "but " + host + " printed:\n" + last.said + "Its logs:\n" + logs, e);
       }
     }
   }
 
-  private void type(String host, String prompt, String line, String shown) throws Exception {
+  private void type(String host, Manual.Command step) throws Exception {
+    String line = step.text;
     Matcher copy = COPY.matcher(line);
-    List<String> command = shell(host, prompt, copy.matches() ? withoutSsh(copy) : line);
+    List<String> command = shell(host, step.prompt, copy.matches() ? withoutSsh(copy) : line);
     if (line.startsWith("zeppelin-cluster status") || line.startsWith("curl")) {
       // These only read, and a person repeats them while servers start or take over.
-      Await.until("the shown output", () -> prints(command, shown));
+      Await.until("the shown output", () -> prints(command, step));
     } else {
-      assertTrue(prints(command, shown));
+      assertTrue(prints(command, step));
       assertEquals(0, last.status);
     }
   }
 
-  private boolean prints(List<String> command, String shown)
+  private boolean prints(List<String> command, Manual.Command step)
       throws IOException, InterruptedException {
     last = run(command);
-    return matches(shown, last.said);
+    return step.shows(last.said);
   }
 
   private String withoutSsh(Matcher copy) throws Exception {
     String content = succeed(shell(copy.group(1), "$", "base64 -w 0 " + copy.group(2)));
     String mode = succeed(shell(copy.group(1), "$", "stat --printf %a " + copy.group(2)));
     return String.format("base64 -d <<<%1$s >%3$s; chmod %2$s %3$s", content, mode, copy.group(3));
-  }
-
-  /**
-   * A line of three dots stands for any number of lines; within a line, they stand for any text.
-   */
-  private static boolean matches(String shown, String printed) {
-    return printed.matches(
-        shown
-            .lines()
-            .map(
-                line ->
-                    line.equals("...")
-                        ? "(?:[^\n]*\n)*"
-                        : Pattern.quote(line).replace("...", "\\E.+\\Q") + "\n")
-            .collect(Collectors.joining()));
   }
 
   private List<String> shell(String host, String prompt, String line) {
