@@ -4,9 +4,11 @@ package org.apache.zeppelin.clustering.cli;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.RollingRestart.Effect;
+import org.apache.zeppelin.clustering.cli.RollingRestart.Kind;
 import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
@@ -103,8 +105,15 @@ final class RollingRestartCommand extends ClusterCommand {
       throws CommandException, InterruptedException {
     Waiting waiting = new Waiting(err(), ticker(), timeoutSeconds);
     boolean ends = effect() == Effect.ENDS;
+    Optional<ClusterClient> restarted = Optional.empty();
     while (true) {
       RollingRestart.Step step = next(client, restart);
+      if (step.kind == Kind.DRAIN || step.kind == Kind.END) {
+        // A server joins the cluster some seconds before it opens its web port.
+        while (restarted.isPresent() && !answers(restarted.get())) {
+          waiting.pause("The restarted server does not serve users yet", "");
+        }
+      }
       switch (step.kind) {
         case WAIT:
           waiting.pause(step.text, "");
@@ -117,6 +126,7 @@ final class RollingRestartCommand extends ClusterCommand {
           break;
         case RESTART:
           say(step.server + ": restart");
+          restarted = direct(client, step.server);
           execute(step.server);
           break;
         case FAIL:
@@ -125,6 +135,22 @@ final class RollingRestartCommand extends ClusterCommand {
           return;
       }
       waiting.restart();
+    }
+  }
+
+  /** Empty if this machine cannot reach the server itself, as behind a load balancer. */
+  private static Optional<ClusterClient> direct(ClusterClient client, String id)
+      throws InterruptedException {
+    Optional<ClusterClient> direct = client.only(id);
+    return direct.isPresent() && answers(direct.get()) ? direct : Optional.empty();
+  }
+
+  private static boolean answers(ClusterClient server) throws InterruptedException {
+    try {
+      server.get("address");
+      return true;
+    } catch (CommandException e) {
+      return false;
     }
   }
 
@@ -137,7 +163,7 @@ final class RollingRestartCommand extends ClusterCommand {
       if (e.exitStatus() != ExitStatus.UNREACHABLE && e.exitStatus() != ExitStatus.PROBLEM) {
         throw e;
       }
-      return new RollingRestart.Step(RollingRestart.Kind.WAIT, "", e.getMessage());
+      return new RollingRestart.Step(Kind.WAIT, "", e.getMessage());
     }
   }
 

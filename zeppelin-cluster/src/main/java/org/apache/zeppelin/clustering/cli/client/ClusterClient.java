@@ -13,7 +13,9 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -30,6 +32,7 @@ public final class ClusterClient {
   /** The URLs of the known servers. The one that answered last is the first. */
   private final List<URI> urls = new ArrayList<>();
 
+  private final Map<String, URI> byId = new HashMap<>();
   private final Transport transport;
 
   /**
@@ -48,6 +51,11 @@ public final class ClusterClient {
   /** Returns a client for another thread, with this login and only the first server. */
   public ClusterClient onlyFirst() {
     return new ClusterClient(List.of(urls.get(0)), transport);
+  }
+
+  /** Returns a client for only the server with this id; empty unless {@link #servers} had it. */
+  public Optional<ClusterClient> only(String id) {
+    return Optional.ofNullable(byId.get(id)).map(url -> new ClusterClient(List.of(url), transport));
   }
 
   /**
@@ -103,7 +111,10 @@ public final class ClusterClient {
   /** Returns the list of servers, and remembers their URLs. */
   public List<Json> servers() throws CommandException, InterruptedException {
     List<Json> servers = get("servers").body().items();
-    servers.forEach(server -> url(server).ifPresent(this::add));
+    for (Json server : servers) {
+      url(server).ifPresent(this::add);
+      url(server).ifPresent(url -> byId.put(server.get("id").text(), url));
+    }
     return servers;
   }
 
