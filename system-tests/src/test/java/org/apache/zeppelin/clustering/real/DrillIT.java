@@ -520,6 +520,8 @@ public class DrillIT {
             + "' setsid bin/zeppelin.sh >logs/plain.out 2>&1 & echo $! >run/plain.pid");
     awaitPlainZeppelin();
     fill();
+    // Zeppelin saves a schedule only with the first run, for which this waits.
+    team.compare(1);
     site.run(
         "host1$",
         "cd /opt/zeppelin && kill $(<run/plain.pid) && tail -s 0.1 --pid $(<run/plain.pid) -f /dev/null"
