@@ -12,7 +12,7 @@ usage: dev/drill.sh [--zeppelin DIR] [--from COMMIT] [--only CASE]
 A used plain Zeppelin becomes three servers on simulated machines. They go through the procedures of
 the manual, from the upgrade to the way back. After each, all notes, revisions, permissions, settings,
 credentials and schedules are compared with what went in. The exit status is 0 if nothing differs.
-This takes about ten minutes, and needs root, sshd, systemd and a mounted cgroup v2.
+This takes about 15 minutes, and needs root, sshd, systemd and a mounted cgroup v2.
 
   --only CASE      only this case of DrillIT, such as disksAreRolledBack, on a new cluster
   --zeppelin DIR   unpacked binary release, which is not changed (default: Zeppelin 0.10.0, assembled
@@ -52,4 +52,5 @@ if [[ ! -x /usr/sbin/sshd || ! -x /lib/systemd/systemd ]] || ! findmnt -t cgroup
   fail "the machines need sshd, systemd and a mounted cgroup v2: install openssh-server and systemd"
 fi
 cd -- "$root"
-exec mvn -q -B verify -Pfull "-Dit.test=DrillIT$only" "-Dcluster.zeppelin=$zeppelin" "-Ddrill.first=$first"
+exec mvn -q -B verify -Pfull -Dtest.limit.seconds=2100 "-Dit.test=DrillIT$only" \
+  "-Dcluster.zeppelin=$zeppelin" "-Ddrill.first=$first"
