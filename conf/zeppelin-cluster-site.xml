@@ -263,6 +263,14 @@
       needs the process, then the one with the lowest load.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.interpreter.working.dir</name>
+    <value></value>
+    <description>A folder that all machines share, such as a mount of NFS. It becomes the working
+      directory of interpreter processes, so relative paths name the same files on each machine. A
+      server that does not have this folder starts no process that uses files. If empty, each
+      machine has its own working directory.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.placement.weight.cpu</name>
     <value>1</value>
     <description>Weight of the CPU usage (0 to 1) in the load of a server. All policies except

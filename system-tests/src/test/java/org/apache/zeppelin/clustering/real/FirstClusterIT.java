@@ -22,7 +22,8 @@ import org.junit.Test;
 
 /**
  * Types the commands of docs/first-cluster.md on four simulated machines, and compares their output
- * with the page. The machines have no ssh, so the test itself copies the files of {@code scp}.
+ * with the page. The machines have no ssh, so the test itself copies the files of {@code scp}. A
+ * folder of the host stands in for NFS.
  */
 public class FirstClusterIT extends InstallScripts {
 
@@ -84,6 +85,9 @@ public class FirstClusterIT extends InstallScripts {
         boot.addAll(command("--bind", DEV.resolve("machine/" + name), "/opt/zeppelin/" + name));
       }
     }
+    if (SERVERS.contains(host)) {
+      boot.addAll(command("--bind", Files.createDirectories(top.resolve("nfs")), "/shared"));
+    }
     succeed(boot);
     booted.add(host);
     for (String other : MACHINES) {
@@ -124,6 +128,10 @@ public class FirstClusterIT extends InstallScripts {
       } else {
         play(step);
       }
+    }
+    for (String host : SERVERS) {
+      List<String> proof = shell(host, "$", "grep -q 'directory is shared' /opt/zeppelin/logs/*");
+      Await.until("the shared folder on " + host, () -> run(proof).status == 0);
     }
   }
 

@@ -319,6 +319,15 @@ public final class Settings {
                   + " highest load that is below its limits. local-first: the server that needs"
                   + " the process, then the one with the lowest load.");
 
+  public static final Setting<Optional<Path>> WORKING_DIR =
+      PLACEMENT
+          .same("zeppelin.cluster.interpreter.working.dir", Types.ABSOLUTE_PATH.optional(), "")
+          .text(
+              "A folder that all machines share, such as a mount of NFS. It becomes the working"
+                  + " directory of interpreter processes, so relative paths name the same files"
+                  + " on each machine. A server that does not have this folder starts no process"
+                  + " that uses files. If empty, each machine has its own working directory.");
+
   public static final Setting<Double> PLACEMENT_WEIGHT_CPU =
       PLACEMENT
           .same("zeppelin.cluster.placement.weight.cpu", Types.WEIGHT, "1")

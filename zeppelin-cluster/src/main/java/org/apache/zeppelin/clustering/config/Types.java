@@ -80,6 +80,18 @@ final class Types {
           Doubt.SWITCH,
           Doubt.SEVERAL_PATHS);
 
+  /** A path that means the same on all machines. */
+  static final Type<Path> ABSOLUTE_PATH =
+      Type.literal(
+          "an absolute path",
+          (text, base) -> {
+            require(text.startsWith("/"));
+            return Path.of(text).normalize();
+          },
+          Doubt.VARIABLE,
+          Doubt.FOREIGN_PATH,
+          Doubt.SEVERAL_PATHS);
+
   /** The path of a file that has a secret URL. */
   static final Type<Path> URL_FILE =
       PATH.parsedBy(

@@ -106,6 +106,12 @@ public final class Operations {
         "Opening and saving notes can wait or fail.",
         "Check its mount, its rights and its network. If it is only slow, raise"
             + " zeppelin.cluster.disk.timeout.ms."),
+    DIRECTORY(
+        "Checking the working directory",
+        "at",
+        "Interpreters that use files start on the servers that have the shared folder, or wait.",
+        "Mount the same folder at zeppelin.cluster.interpreter.working.dir on all servers, and let"
+            + " Zeppelin's user write to it. No restart is needed."),
     TAKEOVER(
         "Checking the ports for a takeover",
         "to",

@@ -25,12 +25,16 @@ import org.slf4j.LoggerFactory;
  * server creates a file with a random name there, and the leader looks for it in its own directory.
  * With a clone or a copy for each server, each would have only a part of the changes.
  *
+ * <p>The {@link WorkingDirectory} is compared all the time, and the leader's can be the wrong one.
+ * So for that, the leader only passes on the names of the files, and each server looks for them.
+ *
  * <p>Any thread may call.
  */
 public final class SharedDirectoryCheck implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(SharedDirectoryCheck.class);
   private static final String TOPIC = "shared-directory";
+  private static final String TOPIC_OF_PROBES = "working-directory";
 
   /** Zeppelin skips files whose names begin with a dot. */
   private static final String PREFIX = ".zeppelin-cluster-probe-";
@@ -61,6 +65,7 @@ public final class SharedDirectoryCheck implements AutoCloseable {
 
   private final Runnable stepDown;
   private final Pause pause;
+  private final ProbeBoard board = new ProbeBoard();
 
   /** A file system that hangs must not block the threads that answer heartbeats. */
   private final ExecutorService disk = DaemonThreads.pool("cluster-directory-answer", 1);
@@ -155,6 +160,17 @@ public final class SharedDirectoryCheck implements AutoCloseable {
     }
   }
 
+  /**
+   * Names this server's latest probe to the leader, and returns those of the others.
+   *
+   * @throws MetadataException if no leader answers
+   */
+  ProbeBoard.Reply exchange(ProbeBoard.Post own) {
+    byte[] post = own.line().getBytes(StandardCharsets.UTF_8);
+    byte[] reply = Blocking.await(metadata.askLeaderPatiently(TOPIC_OF_PROBES, post));
+    return ProbeBoard.Reply.parse(new String(reply, StandardCharsets.UTF_8));
+  }
+
   /** Adds the answer to this check to the duties of a leader. */
   public LeaderDuties addTo(LeaderDuties others) {
     return new LeaderDuties() {
@@ -170,6 +186,13 @@ public final class SharedDirectoryCheck implements AutoCloseable {
 
       @Override
       public byte[] answer(String topic, byte[] payload) {
+        if (topic.equals(TOPIC_OF_PROBES)) {
+          ProbeBoard.Post post = ProbeBoard.Post.parse(new String(payload, StandardCharsets.UTF_8));
+          return board
+              .exchange(post, metadata.status().servers(), System.nanoTime())
+              .text()
+              .getBytes(StandardCharsets.UTF_8);
+        }
         if (!topic.equals(TOPIC)) {
           return others.answer(topic, payload);
         }

@@ -131,7 +131,7 @@ final class Gateways implements AutoCloseable {
             serverId,
             new AnnouncedAddress(settings.ownHost(), settings.servers()),
             settings.zeppelin(),
-            settings.config().get(Settings.DIR),
+            settings.config(),
             new ConfinedLaunches(settings.zeppelin(), settings.config()),
             connections,
             joined);

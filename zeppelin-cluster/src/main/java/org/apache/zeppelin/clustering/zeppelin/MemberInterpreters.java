@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -22,8 +23,11 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.notes.SharedFolder;
+import org.apache.zeppelin.clustering.notes.WorkingDirectory;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -41,6 +45,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.FormerProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.InterpreterCloser;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.InterpreterProcessProvider;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchDirectory;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.NextProcess;
@@ -127,6 +132,10 @@ final class MemberInterpreters implements AutoCloseable {
     this.pods =
         Pods.of(
             configured.zeppelin(), configured.config().get(Settings.PODS_OWNER), manager, launches);
+    ConfinedLaunches confinement = new ConfinedLaunches(configured.zeppelin(), configured.config());
+    LaunchDirectory directory =
+        new LaunchDirectory(
+            configured.config().get(Settings.WORKING_DIR).map(path -> watch(path, confinement)));
     this.processes =
         new ZeppelinProcesses(
             services.servers().id(),
@@ -148,7 +157,8 @@ final class MemberInterpreters implements AutoCloseable {
                                 .zeppelin()
                                 .getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_KEYTAB))),
             configured.config().get(Settings.INTERPRETER_CONF_ENVIRONMENT),
-            new ConfinedLaunches(configured.zeppelin(), configured.config()));
+            confinement,
+            directory);
     this.cluster =
         parts.add(
             new InterpreterCluster(
@@ -287,7 +297,8 @@ final class MemberInterpreters implements AutoCloseable {
             configured.config(),
             configured.config().get(Settings.CALL_TIMEOUT_MS)));
     services.servers().heartbeats().reportAttached(inPlace::attached);
-    services.servers().heartbeats().reportNotReady(new SettingReadiness(manager)::notReady);
+    SettingReadiness readiness = new SettingReadiness(manager, directory);
+    services.servers().heartbeats().reportNotReady(readiness::notReady);
     parts.add(
         new TakeoverCheck(
             services.metadata(),
@@ -296,6 +307,25 @@ final class MemberInterpreters implements AutoCloseable {
             new ConnectProbe(TakeoverCheck.PROBE_MILLIS)),
         this::checkPorts,
         TakeoverCheck::close);
+  }
+
+  private WorkingDirectory watch(Path path, ConfinedLaunches confinement) {
+    WorkingDirectory directory =
+        new WorkingDirectory(
+            new SharedFolder(path, services.config().get(Settings.DIR)),
+            services.metadata(),
+            services.directoryCheck(),
+            services.servers().operations(),
+            confinement::overlap,
+            System::nanoTime);
+    parts.add(
+        services.servers().reconciler().single("working-directory", directory::check),
+        task ->
+            task.backOff(WorkingDirectory.RETRY_MILLIS, WorkingDirectory.RETRY_MILLIS)
+                .every(WorkingDirectory.PERIOD_MILLIS)
+                .wake(),
+        Task::close);
+    return directory;
   }
 
   void start() {

@@ -4,13 +4,14 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import org.apache.thrift.TException;
 import org.apache.thrift.server.TServer;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.confinement.ConfinedCommand;
 import org.apache.zeppelin.clustering.hooks.ClusterProcesses;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -18,6 +19,7 @@ import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchDirectory;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchShortcuts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.PodJar;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
@@ -38,7 +40,7 @@ final class ProcessGateway implements ClusterProcesses {
   private final String self;
   private final AnnouncedAddress address;
   private final ZeppelinConfiguration configuration;
-  private final Path directory;
+  private final Config settings;
   private final ConfinedLaunches confinement;
   private final EventConnections connections;
   private final JoinedMember joined;
@@ -46,20 +48,19 @@ final class ProcessGateway implements ClusterProcesses {
 
   /**
    * @param self id of this server
-   * @param directory {@code zeppelin.cluster.dir}
    */
   ProcessGateway(
       String self,
       AnnouncedAddress address,
       ZeppelinConfiguration configuration,
-      Path directory,
+      Config settings,
       ConfinedLaunches confinement,
       EventConnections connections,
       JoinedMember joined) {
     this.self = self;
     this.address = address;
     this.configuration = configuration;
-    this.directory = directory;
+    this.settings = settings;
     this.confinement = confinement;
     this.connections = connections;
     this.joined = joined;
@@ -84,14 +85,21 @@ final class ProcessGateway implements ClusterProcesses {
         : known.orElse(null);
   }
 
+  /** Also lets the command enter the shared working directory, whether it is confined or not. */
   @Override
   public List<String> confine(
       ExecRemoteInterpreterProcess process, List<String> command, Map<String, String> environment)
       throws IOException {
-    if (!confinement.confines(environment)) {
-      return null;
+    boolean confines = confinement.confines(environment);
+    boolean privileged = confinement.hasLogins() && !confines;
+    Optional<List<String>> inFolder =
+        settings
+            .get(Settings.WORKING_DIR)
+            .map(folder -> LaunchDirectory.enter(folder, command, environment, privileged));
+    if (!confines) {
+      return inFolder.orElse(null);
     }
-    ConfinedCommand confined = confinement.script(process, command);
+    ConfinedCommand confined = confinement.script(process, inFolder.orElse(command), environment);
     environment.clear();
     environment.putAll(confined.environment());
     return confined.words();
@@ -99,7 +107,7 @@ final class ProcessGateway implements ClusterProcesses {
 
   @Override
   public void launching(ExecRemoteInterpreterProcess process) {
-    LaunchShortcuts.skipNeedlessDownload(process, configuration, directory);
+    LaunchShortcuts.skipNeedlessDownload(process, configuration, settings.get(Settings.DIR));
     address.addTo(process.getEnv());
   }
 

@@ -138,6 +138,14 @@ public final class Spellings {
 
   private static Spellings ofText(String key, long n, Path home) {
     String stray = "\"@\"|'@'|@\"|\u201c@\u201d|\u201e@\u201c|@ # comment|@\u00a0|\u200b@|\ufeff@";
+    if (key.endsWith(".working.dir")) {
+      String folder = "/my data" + n;
+      return new Spellings(
+          folder,
+          folder,
+          "@|@/",
+          "data|.@|~@|$HOME@|/$USER@|host:@|file://@|none|@,/b|@/*|" + stray);
+    }
     if (key.matches(".*\\.(file|dir)|.*\\.tls\\..*")) {
       Path file = home.resolve("my data" + n);
       return new Spellings(

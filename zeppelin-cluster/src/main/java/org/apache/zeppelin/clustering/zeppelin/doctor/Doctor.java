@@ -135,6 +135,7 @@ public final class Doctor {
     ClusterSettings settings = ClusterSettings.read(configuration);
     Optional<ClusterTls> tls = ClusterTls.open(settings.security());
     ComparedSettings compared = new ComparedSettings(configuration);
+    Optional<FolderCheck> folder = FolderCheck.of(settings, findings);
     if (check) {
       StartCheck.require(Releases.presentVersion(), ZeppelinConfiguration.class.getClassLoader());
       settings.warnings().forEach(findings::note);
@@ -142,6 +143,7 @@ public final class Doctor {
       MetadataServer.checkStored(settings.config());
       settings.unresolvedNames().forEach(name -> findings.problem(name + "."));
       directories(settings);
+      folder.ifPresent(FolderCheck::check);
       installation(settings);
       ScheduleCheck.check(settings.config().get(Settings.DIR), findings);
       StricterSettings.lastDifferences(settings.config().get(Settings.DIR))
@@ -157,14 +159,21 @@ public final class Doctor {
     }
     Facts facts =
         new FactReader(settings, compared, tls)
-            .read(Releases.presentVersion(), Path.of(configuration.getShiroPath()));
+            .read(
+                Releases.presentVersion(),
+                Path.of(configuration.getShiroPath()),
+                check ? "" : folder.map(FolderCheck::probe).orElse(""));
     if (check) {
       new OwnChecks(findings).addresses(facts.addresses);
       ports(settings, compared, new PeerChecks(probe, tls, System::currentTimeMillis, findings));
       new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
           .lines()
           .map(line -> new Gson().fromJson(line, Facts.class))
-          .forEach(other -> FactComparison.compare(facts, other, findings));
+          .forEach(
+              other -> {
+                FactComparison.compare(facts, other, findings);
+                folder.ifPresent(own -> own.compare(other));
+              });
     }
     return Optional.of(facts);
   }

@@ -43,9 +43,10 @@ final class FactReader {
 
   /**
    * @param shiro Zeppelin's shiro.ini; it need not exist
+   * @param probe see {@link FolderCheck#probe}
    * @throws IOException if a directory cannot be read, or the directory of the notes not be written
    */
-  Facts read(String zeppelin, Path shiro) throws IOException {
+  Facts read(String zeppelin, Path shiro, String probe) throws IOException {
     Optional<Path> notes = settings.storage().copyDirectory();
     Map<String, String> values = new TreeMap<>(compared.values(settings.config()));
     values.putAll(new LoginFiles(shiro).checksums());
@@ -57,7 +58,8 @@ final class FactReader {
         names(compared.interpreters()),
         trust(),
         Files.isRegularFile(shiro) ? checksum(Files.readAllBytes(shiro)) : "",
-        notes.isPresent() ? storageId(notes.get()) : "");
+        notes.isPresent() ? storageId(notes.get()) : "",
+        probe);
   }
 
   private Map<String, String> addresses() throws UnknownHostException {

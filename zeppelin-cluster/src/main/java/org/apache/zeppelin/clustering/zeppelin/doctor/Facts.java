@@ -19,6 +19,9 @@ final class Facts {
   final String users;
   final String notes;
 
+  /** Null in the facts of an earlier release. */
+  final String probe;
+
   /**
    * @param server id of the server
    * @param zeppelin version of Zeppelin
@@ -29,6 +32,7 @@ final class Facts {
    *     separates the forms of one secret
    * @param users checksum of shiro.ini; empty if there is none
    * @param notes id in the directory of the notes; empty if it is not compared
+   * @param probe name of a new file in the shared working directory; empty if there is none
    */
   Facts(
       String server,
@@ -38,7 +42,8 @@ final class Facts {
       Set<String> interpreters,
       String trust,
       String users,
-      String notes) {
+      String notes,
+      String probe) {
     this.server = server;
     this.zeppelin = zeppelin;
     this.addresses = new TreeMap<>(addresses);
@@ -47,5 +52,6 @@ final class Facts {
     this.trust = trust;
     this.users = users;
     this.notes = notes;
+    this.probe = probe;
   }
 }

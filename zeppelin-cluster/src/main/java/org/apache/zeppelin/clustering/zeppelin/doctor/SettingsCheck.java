@@ -85,6 +85,8 @@ final class SettingsCheck {
       ports(settings, findings);
     }
     ConfinementCheck.check(settings, findings);
+    FolderCheck.of(settings, findings)
+        .ifPresent(folder -> folder.trial(keys.contains(Settings.WORKING_DIR.key())));
     settings.bindWarning().ifPresent(findings::note);
     settings.problems().forEach(findings::noteSentences);
     settings.warnings().forEach(findings::note);

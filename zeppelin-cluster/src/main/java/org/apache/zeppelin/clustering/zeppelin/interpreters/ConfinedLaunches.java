@@ -37,7 +37,7 @@ public final class ConfinedLaunches {
   static final String VARIABLE = "ZEPPELIN_CLUSTER_CONFINED";
 
   /** Zeppelin's launchers that run their process, or its client, on this machine. */
-  private static final Set<String> LOCAL =
+  static final Set<String> LOCAL =
       Set.of("StandardInterpreterLauncher", "SparkInterpreterLauncher", "FlinkInterpreterLauncher");
 
   private static final Pattern SUDO = Pattern.compile("/\\S*/sudo\\s.*");
@@ -63,6 +63,11 @@ public final class ConfinedLaunches {
 
   public WithheldFiles withheld() {
     return files.withheld();
+  }
+
+  /** See {@link ServerFiles#overlap}. */
+  public Optional<String> overlap(Path real) {
+    return files.overlap(real, areUsual());
   }
 
   /** Moves the search index out of /tmp, unless the site has chosen its place. */
@@ -138,7 +143,8 @@ public final class ConfinedLaunches {
    *
    * @throws IOException if this machine cannot do that
    */
-  public ConfinedCommand script(ExecRemoteInterpreterProcess process, List<String> command)
+  public ConfinedCommand script(
+      ExecRemoteInterpreterProcess process, List<String> command, Map<String, String> environment)
       throws IOException {
     FileRules rules = files.rules();
     rules.protect(LaunchShortcuts.startupPath(settings.get(Settings.DIR)));
@@ -152,7 +158,7 @@ public final class ConfinedLaunches {
     }
     Path logs = files.logsOf(process.getInterpreterGroupId());
     rules.allow(logs);
-    Map<String, String> variables = new HashMap<>(process.getEnv());
+    Map<String, String> variables = new HashMap<>(environment);
     // The last one is for install.sh's part of zeppelin-env.sh, which can replace the others.
     List.of("ZEPPELIN_LOG_DIR", "ZEPPELIN_PID_DIR", "ZEPPELIN_CLUSTER_PROCESS_LOGS")
         .forEach(name -> variables.put(name, logs.toString()));
@@ -192,7 +198,7 @@ public final class ConfinedLaunches {
     }
   }
 
-  private boolean hasLogins() {
+  public boolean hasLogins() {
     return !zeppelin.getShiroPath().isBlank();
   }
 }

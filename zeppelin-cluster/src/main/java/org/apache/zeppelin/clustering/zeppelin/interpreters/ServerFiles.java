@@ -104,6 +104,39 @@ public final class ServerFiles {
     return rules;
   }
 
+  /**
+   * Says why a folder cannot be given to paragraphs, such as "contains /etc/zeppelin/secret".
+   *
+   * @param real a path without links
+   * @param confined whether the folder must also stay writable under the {@link #rules}
+   */
+  Optional<String> overlap(Path real, boolean confined) {
+    List<Path> closed = new ArrayList<>(privateFiles());
+    closed.add(conf());
+    List<Path> frozen = new ArrayList<>(List.of(Path.of(zeppelin.getZeppelinHome())));
+    if (confined) {
+      closed.addAll(code());
+      frozen.addAll(classPath());
+      accounts().forEach(frozen::add);
+    }
+    return Stream.concat(
+            closed.stream()
+                .map(FileRules::real)
+                .filter(real::startsWith)
+                .map(path -> "is inside the server's own " + path),
+            Stream.concat(closed.stream(), frozen.stream())
+                .map(FileRules::real)
+                .filter(path -> path.startsWith(real))
+                .map(path -> "contains the server's own " + path))
+        .findFirst();
+  }
+
+  private List<Path> privateFiles() {
+    List<Path> folders = new ArrayList<>(List.of(conf()));
+    local(zeppelin.getString(ConfVars.ZEPPELIN_CONFIG_FS_DIR)).ifPresent(folders::add);
+    return withheld().all(folders);
+  }
+
   /** The directories of the class path, and those of its jars. */
   private static List<Path> classPath() {
     return Stream.of(System.getProperty("java.class.path").split(":", -1))
@@ -123,9 +156,7 @@ public final class ServerFiles {
   private void hide(FileRules rules) {
     // While it is missing, the directory above it would have to be frozen.
     settings.get(Settings.BACKUP_DIR).ifPresent(backups -> backups.toFile().mkdir());
-    List<Path> folders = new ArrayList<>(List.of(conf()));
-    local(zeppelin.getString(ConfVars.ZEPPELIN_CONFIG_FS_DIR)).ifPresent(folders::add);
-    List<Path> hidden = new ArrayList<>(withheld().all(folders));
+    List<Path> hidden = new ArrayList<>(privateFiles());
     // A key can be good for the account itself, and the login is that of an administrator.
     accounts()
         .filter(Files::isWritable)

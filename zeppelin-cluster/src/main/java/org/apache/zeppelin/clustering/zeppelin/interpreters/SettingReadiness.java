@@ -11,16 +11,18 @@ import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 
 /**
- * Lists the interpreters that cannot start on this server because their dependencies are missing.
- * Each server downloads dependencies itself.
+ * Lists the interpreters that cannot start on this server because their dependencies or their
+ * working directory are missing. Each server downloads dependencies itself.
  */
 @TouchesZeppelin("start no process without the libraries of its interpreter")
 public final class SettingReadiness {
 
   private final InterpreterSettingManager settings;
+  private final LaunchDirectory directory;
 
-  public SettingReadiness(InterpreterSettingManager settings) {
+  public SettingReadiness(InterpreterSettingManager settings, LaunchDirectory directory) {
     this.settings = settings;
+    this.directory = directory;
   }
 
   /**
@@ -30,7 +32,10 @@ public final class SettingReadiness {
   public Map<String, String> notReady() {
     Map<String, String> reasons = new HashMap<>();
     for (InterpreterSetting setting : settings.get()) {
-      obstacle(setting).ifPresent(reason -> reasons.put(setting.getId(), reason));
+      directory
+          .obstacle(setting)
+          .or(() -> obstacle(setting))
+          .ifPresent(reason -> reasons.put(setting.getId(), reason));
     }
     return reasons;
   }

@@ -68,6 +68,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   private final Optional<ResourceManager> yarn;
   private final boolean confEnvironment;
   private final ConfinedLaunches confinement;
+  private final LaunchDirectory directory;
 
   /**
    * @param serverId this server's id, which is put in the environment of each launched process
@@ -83,7 +84,8 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       ProcessLinks links,
       Optional<ResourceManager> yarn,
       boolean confEnvironment,
-      ConfinedLaunches confinement) {
+      ConfinedLaunches confinement,
+      LaunchDirectory directory) {
     this.serverId = serverId;
     this.settings = settings;
     this.groups = groups;
@@ -94,6 +96,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     this.yarn = yarn;
     this.confEnvironment = confEnvironment;
     this.confinement = confinement;
+    this.directory = directory;
   }
 
   @Override
@@ -125,7 +128,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       ConfEnvironment.requireNoVariables(ofSetting, request.properties(), request.userName());
     }
     Optional<Boolean> confined = confinement.decide(setting, ofSetting, request);
-    Map<String, String> overrides = new HashMap<>();
+    Map<String, String> overrides = new HashMap<>(directory.overrides(setting, request.properties()));
     confined.ifPresent(value -> overrides.put(ConfinedLaunches.VARIABLE, value.toString()));
     Properties properties = new Properties();
     properties.putAll(request.properties());

@@ -453,6 +453,10 @@ public final class ClusterServices {
     return connector;
   }
 
+  public SharedDirectoryCheck directoryCheck() {
+    return directory;
+  }
+
   /** The notes on the disks of the servers. */
   public OwnStorage storage() {
     return storage;

@@ -18,7 +18,8 @@ public class FactComparisonTest {
           Set.of("md", "sh"),
           "1234",
           "5678",
-          "id-1");
+          "id-1",
+          "");
 
   private static Facts other(String address, String name, Set<String> interpreters) {
     return new Facts(
@@ -29,7 +30,8 @@ public class FactComparisonTest {
         interpreters,
         "1234",
         "5678",
-        "id-1");
+        "id-1",
+        "");
   }
 
   private static void expect(Facts other, String... parts) {
@@ -52,7 +54,7 @@ public class FactComparisonTest {
 
   private static Facts trusting(String trust) {
     return new Facts(
-        "host2:6000", "0.12.1", Map.of(), Map.of(), HERE.interpreters, trust, "5678", "id-1");
+        "host2:6000", "0.12.1", Map.of(), Map.of(), HERE.interpreters, trust, "5678", "id-1", "");
   }
 
   @Test
@@ -76,7 +78,8 @@ public class FactComparisonTest {
             HERE.interpreters,
             "1235",
             "",
-            "id-2"),
+            "id-2",
+            ""),
         "Both servers are host1:6000",
         "has 0.10.0",
         "different secrets",
@@ -95,6 +98,7 @@ public class FactComparisonTest {
             HERE.interpreters,
             HERE.trust,
             HERE.users,
+            "",
             ""));
   }
 
@@ -102,14 +106,14 @@ public class FactComparisonTest {
   @Test
   public void onlyTheMeaningOfASettingIsCompared() {
     String key = "zeppelin.cluster.session.timeout.ms";
-    Facts unset = new Facts("a:1", "", Map.of(), Map.of(key, ""), Set.of(), "", "", "");
+    Facts unset = new Facts("a:1", "", Map.of(), Map.of(key, ""), Set.of(), "", "", "", "");
     Map.of("5000", 0, "5 s", 0, "6000", 1, "long", 1)
         .forEach(
             (text, problems) -> {
               Findings findings = new Findings();
               FactComparison.compare(
                   unset,
-                  new Facts("b:1", "", Map.of(), Map.of(key, text), Set.of(), "", "", ""),
+                  new Facts("b:1", "", Map.of(), Map.of(key, text), Set.of(), "", "", "", ""),
                   findings);
               assertEquals(text, (int) problems, findings.problems().size());
             });

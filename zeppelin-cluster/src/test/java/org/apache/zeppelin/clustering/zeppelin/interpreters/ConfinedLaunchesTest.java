@@ -77,6 +77,22 @@ public class ConfinedLaunchesTest {
   }
 
   @Test
+  public void theWorkingDirectoryOverlapsNothingOfTheServer() throws IOException {
+    Path real = home.toRealPath();
+    Path secret = Files.createFile(folder.newFolder("keys").toPath().resolve("secret"));
+    settings = settings.with(Settings.SECRET_FILE, Optional.of(secret));
+    ServerFiles files = new ServerFiles(zeppelin, settings);
+    for (boolean confined : List.of(false, true)) {
+      for (String bad : List.of("", "keys", "cluster", "cluster/work", "conf/work", "logs/work")) {
+        assertTrue(bad, files.overlap(real.resolve(bad), confined).isPresent());
+      }
+      assertEquals(Optional.empty(), files.overlap(real.resolve("cluster-work"), confined));
+      // Confined processes could not write there.
+      assertEquals(confined, files.overlap(Path.of("/usr/share/work"), confined).isPresent());
+    }
+  }
+
+  @Test
   public void theKeytabOfTheLoginIsHiddenUnlessSparkNeedsIt() throws IOException {
     Path keytab = Files.createFile(folder.newFolder("keys").toPath().resolve("http.keytab"));
     Files.writeString(shiro, "[main]\nkerberos.keytab = " + keytab + "\n");
