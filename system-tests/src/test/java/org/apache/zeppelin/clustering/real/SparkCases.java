@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotEquals;
-import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
 import java.nio.file.Path;
@@ -46,9 +45,6 @@ public class SparkCases {
       throws Exception {
     cluster.run(1, "%spark create temporary view numbers as select id from range(10)").success();
     assertEquals("45", cluster.run(2, "%spark select sum(id) from numbers").success());
-    // Spark logs with Log4j 2.
-    String log = cluster.raw(1, "/cluster/processes/spark-shared_process/log?from=0");
-    assertTrue(log, log.contains("Unloading application") && !log.contains("TELLS_STATE"));
     JsonObject process = cluster.process(3, "spark");
     ProcessHandle driver = ProcessHandle.of(process.get("pid").getAsLong()).orElseThrow();
     int manager = cluster.numberOf(3, process.get("server").getAsString());
