@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.words.Words;
 
@@ -18,6 +19,9 @@ public final class RequestBodies {
   private static final long ESCAPES = 3;
 
   private static final long MAX_ARRAY_BYTES = 1 << 30;
+
+  /** These routes take no note, and some of their calls need no login. */
+  private static final Set<String> SMALL = Set.of("cluster", "login", "version");
 
   private final int fileBytes;
   private final int parameterBytes;
@@ -42,9 +46,11 @@ public final class RequestBodies {
   public byte[] read(String path, long declared, InputStream body) throws IOException {
     List<String> route = List.of(NoteRequests.parts(path));
     boolean imports = route.equals(List.of("cluster", "import"));
-    boolean own = route.get(0).equals("cluster");
+    boolean small = SMALL.contains(route.get(0));
     long allowed =
-        own ? ESCAPES * (imports ? fileBytes : parameterBytes) + SPARE_BYTES : noteBytes.getAsLong();
+        small
+            ? ESCAPES * (imports ? fileBytes : parameterBytes) + SPARE_BYTES
+            : noteBytes.getAsLong();
     int limit = (int) Math.min(allowed, MAX_ARRAY_BYTES);
     byte[] bytes = body.readNBytes(declared > limit ? 0 : limit);
     // Reads to the end, because a client that is still sending would not receive the refusal.
@@ -54,7 +60,7 @@ public final class RequestBodies {
               ? ClusterActions.tooLarge(fileBytes)
               : "The request body is larger than "
                   + Words.size(limit)
-                  + (own ? "" : ". Remove results from the note, or raise -Xmx on all servers"));
+                  + (small ? "" : ". Remove results from the note, or raise -Xmx on all servers"));
     }
     if (JsonDepth.tooDeep(bytes)) {
       throw new IllegalArgumentException(

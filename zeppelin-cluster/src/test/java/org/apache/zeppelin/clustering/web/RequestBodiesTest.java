@@ -35,7 +35,7 @@ public class RequestBodiesTest {
             "cluster/%69mport/", (1 << 20) + 300,
             "cluster/runs/A", (1 << 20) + 30,
             "notebook/import", 5_000,
-            "login", 5_000,
+            "login", (1 << 20) + 30,
             "", 5_000);
     for (Map.Entry<String, Integer> route : limits.entrySet()) {
       byte[] full = " ".repeat(route.getValue()).getBytes(UTF_8);
@@ -48,6 +48,18 @@ public class RequestBodiesTest {
         assertTrue(message, message.contains("larger than"));
         assertEquals(message, route.getKey().matches("cluster.*mport/?"), message.contains("file"));
       }
+    }
+  }
+
+  @Test
+  public void aCallerWithoutALoginGetsNoRoomForANote() {
+    RequestBodies roomy = new RequestBodies(100, 10, () -> 4 << 20);
+    for (String path : List.of("login", "login/logout", "version", "cluster/address")) {
+      ByteArrayInputStream sent = new ByteArrayInputStream(new byte[2 << 20]);
+      String message =
+          assertThrows(path, IllegalArgumentException.class, () -> roomy.read(path, -1, sent))
+              .getMessage();
+      assertTrue(message, message.contains("larger than") && !message.contains("note"));
     }
   }
 
