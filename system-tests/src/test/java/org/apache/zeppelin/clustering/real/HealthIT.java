@@ -16,7 +16,7 @@ import org.junit.runners.Suite.SuiteClasses;
  * certificates.
  */
 @RunWith(SuiteOfCases.class)
-@SuiteClasses({ConsoleCases.class, ConsoleUseCases.class, HealthCases.class})
+@SuiteClasses({ConsoleCases.class, ConsoleUseCases.class, HealthCases.class, OutageCases.class})
 public class HealthIT {
 
   static final String KEY = "sixteen-letters!";

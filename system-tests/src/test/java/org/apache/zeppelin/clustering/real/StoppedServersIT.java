@@ -18,6 +18,7 @@ import org.junit.runners.Suite.SuiteClasses;
   ReturningNoteCases.class,
   LiveOutputCases.class,
   MembersCases.class,
+  DeadServerCases.class,
 })
 public class StoppedServersIT {
 

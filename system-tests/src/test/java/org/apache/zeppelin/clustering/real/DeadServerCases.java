@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
+import static org.junit.Assert.assertEquals;
+
+import com.sun.tools.attach.VirtualMachine;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import org.junit.ClassRule;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** A server that cannot serve any more exits, and a server that only lacks a majority stays. */
+@SpoilsServers("server 3 is down")
+public class DeadServerCases {
+
+  @ClassRule public static final SharedServers SHARED = StoppedServersIT.SHARED;
+
+  @Rule public final TemporaryFolder files = new TemporaryFolder();
+
+  private final RealCluster cluster = SHARED.cluster();
+
+  @Test
+  public void aDeadWebPortAndAFullHeapEndTheirServers() throws Exception {
+    String note = cluster.note(2, "kept", "%md saved before");
+    String process = cluster.run(2, "%sample pid").success();
+    long first = cluster.pid(1);
+    long second = cluster.pid(2);
+    long third = cluster.pid(3);
+
+    damage(second, FaultAgent.SELECTOR);
+    damage(third, FaultAgent.HEAP);
+
+    cluster.await(
+        "the exits",
+        150,
+        1_000,
+        () -> "dead port runs: " + runs(second) + ", full heap runs: " + runs(third),
+        both -> !both.contains("true"));
+    assertHas(cluster.log(2), "Zeppelin exits, and must be started again", "web port");
+    assertEquals(first, cluster.pid(1));
+    // These servers have no secret.
+    assertHas(
+        CommandLine.at(SHARED.dir(), 1, 1, "status", "--local", CommandLine.zeppelinHome()),
+        "2 of 3 servers do not answer");
+
+    cluster.script("start", "2");
+    cluster.awaitOnline(2);
+    cluster.awaitBody(1, "/notebook/" + note, "saved before");
+    assertEquals(process, cluster.run(1, "%sample pid").success());
+    assertHas(cluster.log(3), "Zeppelin exits, and must be started again");
+  }
+
+  /** A process that has exited has no command line, also before its parent has noticed. */
+  private static boolean runs(long pid) {
+    return ProcessHandle.of(pid).flatMap(process -> process.info().command()).isPresent();
+  }
+
+  private void damage(long pid, String fault) throws Exception {
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+    manifest.getMainAttributes().putValue("Agent-Class", FaultAgent.class.getName());
+    String entry = FaultAgent.class.getName().replace('.', '/') + ".class";
+    Path agent = files.newFile(fault + ".jar").toPath();
+    try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(agent), manifest);
+        InputStream code = FaultAgent.class.getResourceAsStream("/" + entry)) {
+      jar.putNextEntry(new JarEntry(entry));
+      code.transferTo(jar);
+    }
+    VirtualMachine server = VirtualMachine.attach(String.valueOf(pid));
+    try {
+      server.loadAgent(agent.toString(), fault);
+    } finally {
+      server.detach();
+    }
+  }
+}
