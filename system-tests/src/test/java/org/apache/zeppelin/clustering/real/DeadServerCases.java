@@ -3,30 +3,64 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 
 import com.sun.tools.attach.VirtualMachine;
+import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import org.junit.Before;
 import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /** A server that cannot serve any more exits, and a server that only lacks a majority stays. */
-@SpoilsServers("server 3 is down")
 public class DeadServerCases {
 
-  @ClassRule public static final SharedServers SHARED = StoppedServersIT.SHARED;
+  @ClassRule @Rule public static final SharedServers SHARED = StoppedServersIT.SHARED;
 
   @Rule public final TemporaryFolder files = new TemporaryFolder();
 
-  private final RealCluster cluster = SHARED.cluster();
+  private RealCluster cluster;
+
+  @Before
+  public void useTheServers() {
+    cluster = SHARED.cluster();
+  }
+
+  /** The shortage hits any thread. If that is one of Jetty or Ratis, only a restart helps. */
+  @Test
+  public void afterAShortageAServerWorksOrHasExited() throws Exception {
+    long third = cluster.pid(3);
+    damage(third, FaultAgent.SHORTAGE);
+    cluster.await("server 3", 100, 1_000, () -> !runs(third) || works(3), done -> done);
+    assertFalse(cluster.log(3).contains("heap has been full"));
+    SHARED.startIfDown(3);
+    cluster.awaitHealth(1, "All is well");
+  }
+
+  private boolean works(int server) throws IOException, InterruptedException {
+    // Connections that are already open would hide a port that accepts no new ones.
+    for (int port : List.of(cluster.port + server - 1, cluster.raftPort(server) + 1_000)) {
+      try (Socket socket = new Socket(cluster.host(server), port)) {
+        socket.setSoTimeout(2_000);
+        socket.shutdownOutput();
+        assertEquals(-1, socket.getInputStream().read());
+      }
+    }
+    return cluster.call(server, "POST", "/notebook", Map.of()).statusCode() == 200;
+  }
 
   @Test
+  @SpoilsServers("server 3 is down")
   public void aDeadWebPortAndAFullHeapEndTheirServers() throws Exception {
     String note = cluster.note(2, "kept", "%md saved before");
     String process = cluster.run(2, "%sample pid").success();

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 public final class FaultAgent {
 
   static final String HEAP = "heap";
+  static final String SHORTAGE = "shortage";
   static final String SELECTOR = "selector";
 
   private static Object[] leak;
@@ -22,7 +23,12 @@ public final class FaultAgent {
   /** Called by the JVM. */
   public static void agentmain(String fault, Instrumentation jvm) throws Exception {
     if (fault.equals(HEAP)) {
-      new Thread(FaultAgent::keepTheHeapFull, "leak").start();
+      new Thread(() -> keepTheHeapFull(Integer.MAX_VALUE), "leak").start();
+      return;
+    }
+    if (fault.equals(SHORTAGE)) {
+      keepTheHeapFull(6);
+      leak = null;
       return;
     }
     Set<Module> own = Set.of(FaultAgent.class.getModule());
@@ -33,8 +39,8 @@ public final class FaultAgent {
     }
   }
 
-  private static void keepTheHeapFull() {
-    while (true) {
+  private static void keepTheHeapFull(int rounds) {
+    for (int round = 0; round < rounds; round++) {
       LockSupport.parkNanos(3_000_000_000L);
       for (int bytes = 1 << 20; bytes >= 1 << 8; ) {
         try {

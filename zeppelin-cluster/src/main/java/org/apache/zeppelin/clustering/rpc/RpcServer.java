@@ -99,14 +99,26 @@ public final class RpcServer implements AutoCloseable {
   }
 
   private void accept() {
-    for (RpcConnection next = acceptor.accept(); next != null; next = acceptor.accept()) {
-      RpcConnection connection = next;
+    while (true) {
       try {
-        workers.execute(() -> serve(connection));
-      } catch (RejectedExecutionException e) {
-        badConnections.report(connection.peer(), e);
-        connection.close();
+        RpcConnection connection = acceptor.accept();
+        if (connection == null) {
+          return;
+        }
+        handOver(connection);
+      } catch (OutOfMemoryError e) {
+        // Even the report of a failure needs memory.
+        DaemonThreads.awaitMemory();
       }
+    }
+  }
+
+  private void handOver(RpcConnection connection) {
+    try {
+      workers.execute(() -> serve(connection));
+    } catch (RejectedExecutionException | OutOfMemoryError e) {
+      connection.close();
+      badConnections.report(connection.peer(), e);
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -28,6 +29,12 @@ public final class DaemonThreads {
   private static final Logger LOG = LoggerFactory.getLogger(DaemonThreads.class);
   private static final int KEEP_SECONDS = 3;
   private static final int END_SECONDS = 5;
+  private static final long SHORTAGE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  static {
+    // The first call links the method, which needs memory.
+    LockSupport.parkNanos(0);
+  }
 
   private DaemonThreads() {}
 
@@ -66,11 +73,36 @@ public final class DaemonThreads {
    * it also works while the JVM cannot create one. A shutdown drops its delayed tasks.
    */
   public static ScheduledExecutorService scheduler(String name) {
-    ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, detached(name));
+    ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1);
+    ThreadFactory threads = detached(name);
+    executor.setThreadFactory(
+        work -> {
+          Thread thread = threads.newThread(work);
+          thread.setUncaughtExceptionHandler((ended, cause) -> replaceThread(executor, cause));
+          return thread;
+        });
     executor.setRemoveOnCancelPolicy(true);
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     executor.prestartCoreThread();
     return executor;
+  }
+
+  /** A full heap ends the thread while it waits for a task, and prevents its replacement. */
+  private static void replaceThread(ScheduledThreadPoolExecutor executor, Throwable cause) {
+    while (true) {
+      try {
+        executor.prestartCoreThread();
+        LOG.error("Thread ended and was replaced", cause);
+        return;
+      } catch (OutOfMemoryError e) {
+        awaitMemory();
+      }
+    }
+  }
+
+  /** Pauses after an {@link OutOfMemoryError}. Needs no memory itself. */
+  public static void awaitMemory() {
+    LockSupport.parkNanos(SHORTAGE_NANOS);
   }
 
   /** Returns a {@link PatientPool} with up to this many threads and an unbounded queue. */
@@ -145,7 +177,11 @@ public final class DaemonThreads {
       try {
         task.run();
       } catch (RuntimeException | Error e) {
-        LOG.error("Periodic task failed, it runs again after={}ms", pauseMillis, e);
+        try {
+          LOG.error("Periodic task failed, it runs again after={}ms", pauseMillis, e);
+        } catch (OutOfMemoryError noRoom) {
+          awaitMemory();
+        }
       }
     };
   }

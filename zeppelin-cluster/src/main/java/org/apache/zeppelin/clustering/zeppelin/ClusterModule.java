@@ -3,12 +3,13 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.Caller;
@@ -49,6 +50,7 @@ import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
+import org.eclipse.jetty.server.NetworkConnector;
 import org.eclipse.jetty.server.handler.ContextHandler;
 import org.eclipse.jetty.server.handler.HandlerWrapper;
 import org.quartz.Scheduler;
@@ -256,13 +258,13 @@ public final class ClusterModule implements Cluster {
 
   @Override
   public void applicationStarts() {
-    Executor threads =
-        ContextHandler.getCurrentContext()
-            .getContextHandler()
-            .getServer()
-            .getConnectors()[0]
-            .getExecutor();
-    services.probeWebPort(threads);
+    NetworkConnector web =
+        (NetworkConnector)
+            ContextHandler.getCurrentContext().getContextHandler().getServer().getConnectors()[0];
+    InetSocketAddress address =
+        new InetSocketAddress(Objects.requireNonNullElse(web.getHost(), "0.0.0.0"), web.getPort());
+    services.probeWebPort(
+        () -> Optional.of(address).filter(any -> web.isStarted()), web.getExecutor());
   }
 
   @Override

@@ -9,10 +9,12 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +50,25 @@ public class DaemonThreadsTest {
       pool.shutdown();
       assertThrows(RejectedExecutionException.class, () -> pool.execute(() -> {}));
     }
+  }
+
+  @Test
+  public void aPeriodicTaskGoesOnIfTheHeapHasNoRoomToLogItsFailure() throws Exception {
+    ScheduledExecutorService timer = DaemonThreads.scheduler("test");
+    CountDownLatch runs = new CountDownLatch(2);
+    Runnable task =
+        () -> {
+          runs.countDown();
+          throw new OutOfMemoryError() {
+            @Override
+            public String toString() {
+              throw new OutOfMemoryError("on purpose");
+            }
+          };
+        };
+    DaemonThreads.repeat(timer, task, 0, 1, TimeUnit.MILLISECONDS);
+    assertTrue(runs.await(10, TimeUnit.SECONDS));
+    timer.shutdownNow();
   }
 
   @Test

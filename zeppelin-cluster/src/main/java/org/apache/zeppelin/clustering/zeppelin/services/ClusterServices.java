@@ -15,14 +15,18 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.health.Watchdog;
+import org.apache.zeppelin.clustering.health.WebPort;
 import org.apache.zeppelin.clustering.health.WebProbe;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
+import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.install.OutsideEdits;
@@ -82,6 +86,7 @@ public final class ClusterServices {
   private static final long DRAIN_FILE_MILLIS = 250;
   private static final int PROBE_TIMEOUT_MILLIS = 1_000;
   private static final int PROCESS_CONNECT_TIMEOUT_MILLIS = 5_000;
+  private static final int WEB_TIMEOUT_MILLIS = 10_000;
 
   private final Parts parts = new Parts();
   private final ClusterSettings settings;
@@ -112,6 +117,9 @@ public final class ClusterServices {
 
   /** Runs the requests of users; until Jetty starts, nothing can wait for it. */
   private volatile Executor webThreads = Runnable::run;
+
+  private volatile Watchdog.Check webPort = () -> false;
+  private final Watchdog watchdog = new Watchdog(() -> webPort.fails(), Startup::exitForRestart);
 
   private volatile boolean joined;
 
@@ -205,6 +213,7 @@ public final class ClusterServices {
             RpcServer::close);
     parts.onClose(metadataServer::stepDown);
     parts.onClose(probeTimer::shutdownNow);
+    parts.onClose(watchdog::close);
     parts.onClose(servers.reconciler()::close);
   }
 
@@ -369,6 +378,7 @@ public final class ClusterServices {
    */
   public void openSession() {
     directoryChecked.thenRun(servers::start);
+    watchdog.start();
     PeerProbe probe = new PeerProbe(servers, new Peers(metadata, clients), clients);
     for (Runnable each : List.of(probe, new WebProbe(servers.operations(), () -> webThreads))) {
       DaemonThreads.repeat(
@@ -380,9 +390,10 @@ public final class ClusterServices {
     }
   }
 
-  /** Lets health check that the web port has a thread for the next request. */
-  public void probeWebPort(Executor threads) {
+  /** Lets health and the watchdog check the web port. See {@link WebPort} for the parameters. */
+  public void probeWebPort(Supplier<Optional<InetSocketAddress>> address, Executor threads) {
     webThreads = threads;
+    webPort = new WebPort(address, threads, WEB_TIMEOUT_MILLIS);
   }
 
   private void lost(String server) {
