@@ -246,6 +246,16 @@ service ClusterService extends ClusterManagerService.ClusterManagerService {
               2: ClusterManagerService.UnavailableException unavailable),
 
   /**
+   * The JSON that an administrator gets for GET /api/cluster/PATH. Only for the status, the events
+   * and the logs. The command line calls this with the secret or key of a server.
+   *
+   * @param path decoded
+   * @param query as in a URL; can be empty
+   */
+  string inspect(1: string path, 2: string query)
+      throws (1: ClusterManagerService.UnavailableException unavailable),
+
+  /**
    * Shows a text to all users whose browsers are connected to the called server, and to those who
    * connect later. Returns the number of browsers that are connected. Does nothing if the called
    * server has the same or a newer notice.

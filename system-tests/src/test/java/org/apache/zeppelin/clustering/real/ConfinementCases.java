@@ -80,6 +80,18 @@ public class ConfinementCases {
     }
   }
 
+  @Test
+  public void zeppelinsUserGetsTheStatusWithoutALoginButNoParagraphDoes() throws Exception {
+    String status =
+        TOOLS.replace("$PWD", DISK) + "zeppelin-cluster status --local /opt/zeppelin 2>&1";
+    for (int machine : MACHINES) {
+      assertHas(on(machine, status), "ONLINE");
+      String said = shell("on" + machine, status);
+      assertHas(said, "Cannot ");
+      assertFalse(said, said.contains("ONLINE"));
+    }
+  }
+
   private static String reading(int machine) throws Exception {
     String server = "/proc/" + serverPid(machine);
     return String.format(

@@ -31,6 +31,14 @@ public interface ClusterRest {
   Answer answer(String method, String path, String query, byte[] body, Asker asker);
 
   /**
+   * Returns a file of the page "Cluster" while this server is not ready, because nobody may be able
+   * to log in then. The files contain no data.
+   *
+   * @param path the decoded part after {@code cluster/}
+   */
+  Optional<Answer> fileWithoutLogin(String path) throws IOException;
+
+  /**
    * True if the module must answer the call, because Zeppelin would answer with the data of one
    * server only.
    *

@@ -69,10 +69,11 @@ final class ConnectionOptions {
   }
 
   ClusterClient client() throws CommandException {
-    return new ClusterClient(
-        urls(),
-        http(),
-        login == null || login.toString().isEmpty() ? Login.none() : Login.read(login));
+    return new ClusterClient(urls(), http(), hasLogin() ? Login.read(login) : Login.none());
+  }
+
+  boolean hasLogin() {
+    return login != null && !login.toString().isEmpty();
   }
 
   /** The URLs without a slash at the end. */

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** Shows what happened in the cluster. */
 @Command(name = "events", description = "Shows what happened in the cluster, the newest last.")
-final class EventsCommand extends ClusterCommand {
+final class EventsCommand extends DiagnosisCommand {
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
@@ -35,15 +35,15 @@ final class EventsCommand extends ClusterCommand {
   private boolean json;
 
   @Override
-  int run(ClusterClient client) throws CommandException, InterruptedException {
-    show(client);
+  int show(ClusterClient client) throws CommandException, InterruptedException {
+    printNew(client);
     while (follow && poll()) {
-      show(client);
+      printNew(client);
     }
     return ExitStatus.OK;
   }
 
-  private void show(ClusterClient client) throws CommandException, InterruptedException {
+  private void printNew(ClusterClient client) throws CommandException, InterruptedException {
     List<Json> events = client.get("events?after=" + after).body().items();
     for (Json event : events) {
       out().println(json ? event.toString() : line(event));

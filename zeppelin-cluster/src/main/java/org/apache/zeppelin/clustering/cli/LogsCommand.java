@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 
 /** Shows the end of a log. */
 @Command(name = "logs", description = "Shows the end of the log of a server or a process.")
-final class LogsCommand extends ClusterCommand {
+final class LogsCommand extends DiagnosisCommand {
 
   @Parameters(
       paramLabel = "SERVER|PROCESS",
@@ -26,7 +26,7 @@ final class LogsCommand extends ClusterCommand {
   private boolean follow;
 
   @Override
-  int run(ClusterClient client) throws CommandException, InterruptedException {
+  int show(ClusterClient client) throws CommandException, InterruptedException {
     // The log of a server must be readable also if the list of servers is not.
     boolean isId = Membership.isServer(subject);
     String log =

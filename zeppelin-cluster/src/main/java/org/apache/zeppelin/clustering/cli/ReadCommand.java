@@ -11,13 +11,13 @@ import org.apache.zeppelin.clustering.words.Words;
 import picocli.CommandLine.Option;
 
 /** A command that shows a part of the cluster's status. */
-abstract class ReadCommand extends ClusterCommand {
+abstract class ReadCommand extends DiagnosisCommand {
 
   @Option(names = "--json", description = "print JSON, in the format of GET /api/cluster/status")
   private boolean json;
 
   @Override
-  final int run(ClusterClient client) throws CommandException, InterruptedException {
+  final int show(ClusterClient client) throws CommandException, InterruptedException {
     Answer answer = client.get("status");
     if (!answer.message().isEmpty()) {
       err().println(Words.printable(answer.message()));

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 
@@ -46,7 +47,15 @@ final class ZeppelinJvm {
   /** Only for a script with this name, zeppelin-env.sh sets what install.sh has stored. */
   private static final String SCRIPT_NAME = "common.sh";
 
+  /** The directory in the manual, and in the drop-in for systemd. */
+  private static final String USUAL_HOME = "/opt/zeppelin";
+
   private final Path home;
+
+  /** Works with a JVM that has just been started. */
+  interface Use<T> {
+    T of(Process jvm) throws IOException, InterruptedException;
+  }
 
   /**
    * @param home null if the user has named none
@@ -62,6 +71,22 @@ final class ZeppelinJvm {
   }
 
   /**
+   * Finds a Zeppelin that the user has not named. Its settings are a script, so they must belong to
+   * this user.
+   */
+  static Optional<ZeppelinJvm> ofThisUser() {
+    try {
+      ZeppelinJvm found =
+          new ZeppelinJvm(Path.of(System.getenv().getOrDefault("ZEPPELIN_HOME", USUAL_HOME)));
+      String conf = System.getenv().getOrDefault("ZEPPELIN_CONF_DIR", found.conf().toString());
+      String owner = Files.getOwner(Path.of(conf)).getName();
+      return Optional.of(found).filter(any -> owner.equals(System.getProperty("user.name")));
+    } catch (CommandException | IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
    * Returns the exit status.
    *
    * @param main the name of the class, and its arguments
@@ -69,6 +94,22 @@ final class ZeppelinJvm {
    */
   int run(List<String> main, String input, PrintWriter out)
       throws IOException, InterruptedException {
+    return start(
+        main,
+        process -> {
+          try (OutputStream in = process.getOutputStream()) {
+            in.write(input.getBytes(StandardCharsets.US_ASCII));
+          }
+          out.print(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+          out.flush();
+          return process.waitFor();
+        });
+  }
+
+  /**
+   * @param use must wait for output of the JVM, or for its end
+   */
+  <T> T start(List<String> main, Use<T> use) throws IOException, InterruptedException {
     // Paragraphs can change the files of the server's user in /tmp.
     Path account = Path.of(System.getProperty("user.home"));
     Path directory =
@@ -85,13 +126,7 @@ final class ZeppelinJvm {
       ProcessBuilder builder = new ProcessBuilder(command);
       builder.environment().put("ZEPPELIN_HOME", home.toAbsolutePath().toString());
       builder.environment().putIfAbsent("ZEPPELIN_CONF_DIR", conf().toString());
-      Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
-      try (OutputStream in = process.getOutputStream()) {
-        in.write(input.getBytes(StandardCharsets.US_ASCII));
-      }
-      out.print(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-      out.flush();
-      return process.waitFor();
+      return use.of(builder.redirectError(ProcessBuilder.Redirect.INHERIT).start());
     } finally {
       Files.deleteIfExists(script);
       Files.delete(directory);

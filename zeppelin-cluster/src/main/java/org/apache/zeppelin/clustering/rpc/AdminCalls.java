@@ -9,5 +9,7 @@ public interface AdminCalls {
 
   LogPart readLog(String interpreterGroupId, long offset) throws TException;
 
+  String inspect(String path, String query) throws TException;
+
   int showNotice(String text, long sinceMillis) throws TException;
 }

@@ -62,7 +62,11 @@ public final class LogRequests {
   /** Like {@link #ofServer}. */
   Outcome ofProcess(String name, Optional<String> from) {
     long offset = from.map(LogRequests::offset).orElse(-1L);
-    return Blocking.await(metadata.row(Schema.PROCESSES, name))
+    // The local state also works without a majority, but can lack a new process.
+    return metadata
+        .local()
+        .row(Schema.PROCESSES, name)
+        .or(() -> Blocking.await(metadata.row(Schema.PROCESSES, name)))
         .map(entry -> read(candidates(entry.value()), name, offset))
         .orElseGet(() -> Outcome.missing("Interpreter group " + name + " has no process"));
   }

@@ -32,6 +32,32 @@ public final class RestAnswers {
   /** A name in the path can become a key of the metadata. */
   private static final int MAX_PATH_BYTES = Table.MAX_KEY_BYTES;
 
+  private static final String INSPECTED = "status|events|(servers|processes)/.+/log";
+
+  /** The service port has admitted this caller. */
+  private static final Asker KEY_OWNER =
+      new Asker() {
+        @Override
+        public boolean hasToLogIn() {
+          return false;
+        }
+
+        @Override
+        public boolean loggedIn() {
+          return false;
+        }
+
+        @Override
+        public String name() {
+          return "anonymous";
+        }
+
+        @Override
+        public Set<String> roles() {
+          return Set.of();
+        }
+      };
+
   private final List<Route> routes = new ArrayList<>();
   private final ClusterActions actions;
   private final Rights rights;
@@ -157,6 +183,20 @@ public final class RestAnswers {
 
   List<Route> routes() {
     return List.copyOf(routes);
+  }
+
+  /** A file of the page "Cluster"; empty for other paths. */
+  public Optional<Answer> file(String path) throws IOException {
+    return console.find(path);
+  }
+
+  /** Returns the JSON of the status, the events or a log, for a caller of the service port. */
+  public String inspect(String path, String query) {
+    Answer answer =
+        path.matches(INSPECTED)
+            ? answer("GET", path, query, new byte[0], KEY_OWNER)
+            : Outcome.forbidden("Only the status, the events and logs need no login").answer();
+    return new String(answer.body(), StandardCharsets.UTF_8);
   }
 
   /**

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import org.apache.zeppelin.clustering.logs.LogFiles;
 import org.apache.zeppelin.clustering.rpc.AdminCalls;
 import org.apache.zeppelin.clustering.rpc.wire.LogPart;
@@ -11,7 +12,7 @@ import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLogs;
 
-/** Reads logs and shows notices on this server, at the request of an administrator. */
+/** Reads the status and the logs, and shows notices, at the request of an administrator. */
 final class AdminHandler implements AdminCalls {
 
   /** Zeppelin's start scripts set it for the server and for each interpreter process. */
@@ -26,8 +27,14 @@ final class AdminHandler implements AdminCalls {
   private final ProcessLogs processes;
   private final Notices notices;
   private final Browsers browsers;
+  private final BinaryOperator<String> inspection;
 
-  AdminHandler(ProcessLogs processes, Notices notices, Browsers browsers) {
+  AdminHandler(
+      ProcessLogs processes,
+      Notices notices,
+      Browsers browsers,
+      BinaryOperator<String> inspection) {
+    this.inspection = inspection;
     this.processes = processes;
     this.notices = notices;
     this.browsers = browsers;
@@ -38,6 +45,11 @@ final class AdminHandler implements AdminCalls {
     return interpreterGroupId.isEmpty()
         ? files.ofServer(offset)
         : files.ofProcess(processes.file(interpreterGroupId), offset);
+  }
+
+  @Override
+  public String inspect(String path, String query) {
+    return inspection.apply(path, query);
   }
 
   @Override

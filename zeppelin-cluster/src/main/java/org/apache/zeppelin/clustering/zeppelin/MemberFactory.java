@@ -321,7 +321,7 @@ final class MemberFactory {
   }
 
   AdminHandler admin(MemberInterpreters interpreters, Browsers browsers) {
-    return new AdminHandler(interpreters.logs(), gateways.notices, browsers);
+    return new AdminHandler(interpreters.logs(), gateways.notices, browsers, rest()::inspect);
   }
 
   Notices notices() {

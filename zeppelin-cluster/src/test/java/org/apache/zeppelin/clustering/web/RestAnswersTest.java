@@ -151,6 +151,17 @@ public class RestAnswersTest {
         .status();
   }
 
+  @Test
+  public void theServicePortGetsOnlyTheStatusTheEventsAndLogs() {
+    RestAnswers answers = handlers(Optional.empty());
+    for (String path : List.of("status", "events", "servers/a:1/log", "processes/a/b/log")) {
+      assertTrue(path, answers.inspect(path, "").contains("\"OK\""));
+    }
+    for (String path : List.of("tokens", "runs", "history/N", "removed", "lockouts")) {
+      assertTrue(path, answers.inspect(path, "").contains("FORBIDDEN"));
+    }
+  }
+
   private static Stream<String> all() {
     return Stream.concat(OF_USERS.stream(), OF_ADMINS.stream());
   }

@@ -29,33 +29,50 @@ public final class ClusterClient {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
   private static final Duration ACTION_TIMEOUT = Duration.ofMinutes(2);
 
+  private static final String ON_A_SERVER =
+      "On a server, run 'zeppelin-cluster status --local ZEPPELIN_HOME' as Zeppelin's user";
+
   /** The URLs of the known servers. The one that answered last is the first. */
   private final List<URI> urls = new ArrayList<>();
 
   private final Map<String, URI> byId = new HashMap<>();
   private final Transport transport;
+  private final Optional<Source> source;
+
+  /** Another way to the answers of {@code GET} than the web port. */
+  public interface Source {
+    /** Returns the JSON that the web port would send. */
+    Json get(String path) throws CommandException;
+  }
 
   /**
    * @param servers URLs of Zeppelin, without {@code /api}; at least one
    * @param http with a connect timeout, without redirects
    */
   public ClusterClient(List<URI> servers, HttpClient http, Login login) {
-    this(servers, new Transport(http, login));
+    this(servers, new Transport(http, login), Optional.empty());
   }
 
-  private ClusterClient(List<URI> servers, Transport transport) {
+  private ClusterClient(List<URI> servers, Transport transport, Optional<Source> source) {
     servers.forEach(this::add);
     this.transport = transport;
+    this.source = source;
   }
 
   /** Returns a client for another thread, with this login and only the first server. */
   public ClusterClient onlyFirst() {
-    return new ClusterClient(List.of(urls.get(0)), transport);
+    return new ClusterClient(List.of(urls.get(0)), transport, source);
+  }
+
+  /** Returns a client that reads from the source instead of the URLs. */
+  public ClusterClient reading(Source other) {
+    return new ClusterClient(urls, transport, Optional.of(other));
   }
 
   /** Returns a client for only the server with this id; empty unless {@link #servers} had it. */
   public Optional<ClusterClient> only(String id) {
-    return Optional.ofNullable(byId.get(id)).map(url -> new ClusterClient(List.of(url), transport));
+    return Optional.ofNullable(byId.get(id))
+        .map(url -> new ClusterClient(List.of(url), transport, Optional.empty()));
   }
 
   /**
@@ -86,6 +103,10 @@ public final class ClusterClient {
    * @throws CommandException if no server answers or the request is refused
    */
   public Answer get(String path) throws CommandException, InterruptedException {
+    if (source.isPresent()) {
+      Json frame = source.get().get(path);
+      return answer(status(frame.get("status").text().equals("OK") ? 200 : 400, frame), frame);
+    }
     List<String> failures = new ArrayList<>();
     HttpResponse<String> unavailable = null;
     for (URI server : List.copyOf(urls)) {
@@ -103,6 +124,12 @@ public final class ClusterClient {
       }
     }
     if (unavailable != null) {
+      Json frame = frame(unavailable.body());
+      if (path.equals("status") && !frame.get("status").isAbsent()) {
+        // The status itself needs no majority, but the login does.
+        String reason = frame.get("message").text().replaceFirst("\\.$", "");
+        throw new CommandException(ExitStatus.PROBLEM, reason + ". " + ON_A_SERVER);
+      }
       return answer(urls.get(0), unavailable);
     }
     throw unreachable(failures);
@@ -215,13 +242,13 @@ public final class ClusterClient {
   /** Returns whether another server may give a better answer, such as while this one starts. */
   private static boolean isUnavailable(HttpResponse<String> response) {
     Json frame = frame(response.body());
-    return status(response, frame) == 503
+    return status(response.statusCode(), frame) == 503
         || !Transport.asksForLogin(response) && frame.get("status").isAbsent();
   }
 
   /** A server that is ready sends status 500 instead of 503, to stay in its load balancer. */
-  private static int status(HttpResponse<String> response, Json frame) {
-    return frame.get("status").text().equals("SERVICE_UNAVAILABLE") ? 503 : response.statusCode();
+  private static int status(int sent, Json frame) {
+    return frame.get("status").text().equals("SERVICE_UNAVAILABLE") ? 503 : sent;
   }
 
   /**
@@ -232,16 +259,35 @@ public final class ClusterClient {
       throw new CommandException(ExitStatus.NOT_PERMITTED, logIn(server));
     }
     Json frame = frame(response.body());
-    String message = frame.get("message").text();
+    int status = response.statusCode();
+    if (frame.get("status").isAbsent() && status >= 502 && status <= 504) {
+      throw new CommandException(ExitStatus.UNREACHABLE, server + noServerIsReady(response));
+    }
     if (frame.get("status").isAbsent()) {
       throw new CommandException(
           ExitStatus.UNREACHABLE,
           server
               + " does not answer like a Zeppelin with zeppelin-cluster (HTTP status "
-              + response.statusCode()
+              + status
               + "): check the URL, and that the server has the setting zeppelin.cluster.addr");
     }
-    switch (status(response, frame)) {
+    return answer(status(status, frame), frame);
+  }
+
+  /** A load balancer sends these statuses, and so does Jetty if it cannot check a login. */
+  private static String noServerIsReady(HttpResponse<String> response) {
+    return " has no server that is ready (HTTP status "
+        + response.statusCode()
+        + "): the servers are down, frozen or starting, or have no majority. "
+        + (response.request().method().equals("GET") || response.statusCode() == 503
+            ? ""
+            : "The request may have been executed. ")
+        + ON_A_SERVER;
+  }
+
+  private static Answer answer(int status, Json frame) throws CommandException {
+    String message = frame.get("message").text();
+    switch (status) {
       case 200:
         return new Answer(message, frame.get("body"));
       case 403:

@@ -246,6 +246,15 @@ public final class MetadataServer implements AutoCloseable {
     }
   }
 
+  /**
+   * The cluster to which the stored data belong. The server may be running.
+   *
+   * @throws MetadataException if its file cannot be read
+   */
+  public static ClusterIdentity storedIdentity(Config settings) {
+    return new OwnIdentity(directory(settings), () -> true).get();
+  }
+
   private static StorageDirectory directory(Config settings) {
     return new StorageDirectory(
         settings, RaftOptions.groupId(settings.get(Settings.NAME)), new DurableFiles());

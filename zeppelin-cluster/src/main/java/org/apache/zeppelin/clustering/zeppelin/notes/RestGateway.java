@@ -145,6 +145,16 @@ public final class RestGateway implements ClusterRest {
     return answers.answer(method, path, query, body, asker);
   }
 
+  /** See {@link RestAnswers#inspect}. */
+  public String inspect(String path, String query) {
+    return answers.inspect(path, query);
+  }
+
+  @Override
+  public Optional<Answer> fileWithoutLogin(String path) throws IOException {
+    return ready.getAsBoolean() ? Optional.empty() : answers.file(path);
+  }
+
   @Override
   public byte[] body(String path, long declared, InputStream body) throws IOException {
     return bodies.read(path, declared, body);

@@ -146,6 +146,16 @@ public class ClusterClientTest {
   }
 
   @Test
+  public void aLoadBalancerWithoutAReadyServerIsNoWrongUrl() {
+    first.raw("GET status", 503, "<h1>Unavailable</h1>").raw("POST leader", 504, "<h1>Late</h1>");
+    ClusterClient client = client(Login.none(), first);
+    String read = fails(ExitStatus.UNREACHABLE, () -> client.get("status"));
+    assertTrue(read, read.contains("no majority") && read.contains("--local"));
+    String change = fails(ExitStatus.UNREACHABLE, () -> client.post("leader", Json.empty()));
+    assertTrue(change, change.contains("may have been executed"));
+  }
+
+  @Test
   public void recognisesAServerWithoutTheModule() throws Exception {
     first.raw("GET status", 404, "<html>Not found</html>");
     String message = fails(ExitStatus.UNREACHABLE, () -> client(Login.none(), first).get("status"));
