@@ -33,7 +33,7 @@ import org.junit.rules.TemporaryFolder;
  */
 public class OutageCases {
 
-  @ClassRule public static final UserServers SHARED = HealthIT.SHARED;
+  @ClassRule @Rule public static final UserServers SHARED = HealthIT.SHARED;
 
   private static final String PAGE = "/api/cluster/console/";
   private static final String SHOWN = "Open notes";
@@ -167,7 +167,7 @@ public class OutageCases {
 
   @Test
   @SpoilsServers("two servers are down")
-  public void theSurvivorGivesItsDiagnosis() throws Exception {
+  public void theSurvivorSaysWhatIsWrong() throws Exception {
     check(
         "no login is needed",
         () -> assertHas(onServer(0, "status", "--url=" + cluster.url(1)), "All is well"));

@@ -210,7 +210,7 @@ public class SurroundingsCases {
                 folder(),
                 text ->
                     text.replace("#default-server ssl", "default-server ssl")
-                        .replaceFirst(" http-check send .*", "")
+                        .replaceAll(" http-check send .*", "")
                         .replace("#http-check send", "http-check send")
                         .replace("zeppelin.example.com", "localhost")
                         .replace("uri /health", "uri /team/zeppelin/health")

@@ -26,11 +26,20 @@ export async function call(method, path, content) {
     throw new LoggedOut();
   }
   const answer = await response.json().catch(() => ({}));
+  if (!answer.message && [502, 503, 504].includes(response.status)) {
+    // A load balancer has found no server, or the server cannot check the login.
+    throw new Error(`No server answers (status ${response.status}).`);
+  }
   if (!response.ok) {
     throw new Refused(answer.message || `The server answers with status ${response.status}.`);
   }
   return {body: answer.body, message: answer.message, time: Date.parse(response.headers.get('Date')) || Date.now()};
 }
+
+/** Whether the server lacks a majority, so that nobody can log in. Needs no login. */
+export const lacksMajority = () => fetch('../../../health/readiness', {cache: 'no-store', signal: AbortSignal.timeout(ANSWER_MILLIS)})
+  .then(response => response.text())
+  .then(reason => /majority|not joined/.test(reason), () => false);
 
 /** Returns a path with the name of a user or process. Only a plain name stays in the path: Shiro refuses many others there. */
 export const named = (before, name, after = '') => /^\w[\w.@-]*$/.test(name)

@@ -9,18 +9,26 @@ const OLD_SECONDS = 30;
 
 /** Returns the statements about the cluster, the most urgent first. */
 export function statements({status, problem, silence}) {
-  const server = status && status.server ? status.server.replace(/:\d+$/, '') : location.host;
+  if (problem === 'no majority') {
+    return [{
+      level: 'error',
+      title: 'Nobody can log in: the server reaches no majority of the servers.',
+      effect: 'Nothing can be saved or run. Work goes on by itself when enough servers are back.',
+      steps: ['For the diagnosis, run “zeppelin-cluster status” on a server, as Zeppelin’s user.', 'Start the missing servers, or repair the network.']
+    }];
+  }
   if (problem === 'logged out') {
     return [{level: 'warning', title: 'You are not logged in.', effect: 'This page shows the cluster after your login.', link: 'Log in to Zeppelin'}];
   }
   if (problem && problem !== 'silent') {
-    return [{level: 'warning', title: `${server} cannot show the state of the cluster.`, effect: problem}];
+    return [{level: 'warning', title: 'This page cannot show the state of the cluster.', effect: problem}];
   }
   if (problem) {
     const known = status ? ` The lists show what was known ${duration(silence)} ago.` : '';
-    return [{
+    // A load balancer does not tell which server is silent. The diagnosis of an outage stays.
+    return [...status && !status.majority ? status.health : [], {
       level: 'warning',
-      title: `${server} has not answered this page for ${duration(silence)}.`,
+      title: `This page has had no answer for ${duration(silence)}.`,
       effect: `The page tries again every few seconds. You can also open it on another server.${known}`
     }];
   }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Asks the server for the state of the cluster every few seconds, and shows it.
-import {LoggedOut, Refused, call, named} from './api.js';
+import {LoggedOut, Refused, call, lacksMajority, named} from './api.js';
 import {bar} from './bar.js';
 import {h, show} from './dom.js';
 import {health, statements} from './health.js';
@@ -26,6 +26,10 @@ let asked = null;
 let failed = false;
 let log = {};
 
+/** Behind a load balancer, a server that is cut off would blame the others between their answers. */
+const isOutvoted = body => !body.majority && status && status.majority &&
+  (!body.server || body.server !== status.server) && performance.now() - answered < SILENT_SECONDS * 1000;
+
 async function refresh() {
   if (asked !== null) {
     return;
@@ -37,12 +41,18 @@ async function refresh() {
     setClock(time);
     // The servers keep their order, so that nothing moves under the mouse.
     (body.servers || []).sort((a, b) => a.id.localeCompare(b.id, 'en', {numeric: true}));
-    status = body;
+    if (!isOutvoted(body)) {
+      status = body;
+      answered = performance.now();
+    }
     problem = null;
     failed = false;
-    answered = performance.now();
   } catch (error) {
-    problem = error instanceof LoggedOut ? 'logged out' : error instanceof Refused ? error.message : null;
+    const known = error instanceof LoggedOut ? 'logged out' : error instanceof Refused ? error.message : null;
+    if (known === 'logged out') {
+      status = null;
+    }
+    problem = !status && await lacksMajority() ? 'no majority' : known;
     failed = !problem;
   }
   asked = null;
