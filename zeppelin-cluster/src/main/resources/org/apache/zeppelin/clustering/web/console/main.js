@@ -26,9 +26,10 @@ let asked = null;
 let failed = false;
 let log = {};
 
+const isRecent = () => performance.now() - answered < SILENT_SECONDS * 1000;
+
 /** Behind a load balancer, a server that is cut off would blame the others between their answers. */
-const isOutvoted = body => !body.majority && status && status.majority &&
-  (!body.server || body.server !== status.server) && performance.now() - answered < SILENT_SECONDS * 1000;
+const isOutvoted = body => !body.majority && status && status.majority && isRecent() && (!body.server || body.server !== status.server);
 
 async function refresh() {
   if (asked !== null) {
@@ -52,7 +53,8 @@ async function refresh() {
     if (known === 'logged out') {
       status = null;
     }
-    problem = !status && await lacksMajority() ? 'no majority' : known;
+    const noDiagnosis = !status || (status.majority && !isRecent());
+    problem = noDiagnosis && await lacksMajority() ? 'no majority' : known;
     failed = !problem;
   }
   asked = null;
