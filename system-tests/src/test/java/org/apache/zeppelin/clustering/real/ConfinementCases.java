@@ -85,10 +85,10 @@ public class ConfinementCases {
     String status =
         TOOLS.replace("$PWD", DISK) + "zeppelin-cluster status --local /opt/zeppelin 2>&1";
     for (int machine : MACHINES) {
-      assertHas(on(machine, status), "ONLINE");
+      assertHas(on(machine, status), "leader");
       String said = shell("on" + machine, status);
       assertHas(said, "Cannot ");
-      assertFalse(said, said.contains("ONLINE"));
+      assertFalse(said, said.contains("leader"));
     }
   }
 

@@ -55,7 +55,8 @@ public final class FaultAgent {
   /** Jetty gives a selector up after any error in its loop, such as an OutOfMemoryError. */
   private static boolean endSelector() throws Exception {
     for (Map.Entry<Thread, StackTraceElement[]> each : Thread.getAllStackTraces().entrySet()) {
-      if (Stream.of(each.getValue()).anyMatch(at -> at.getClassName().endsWith("ManagedSelector"))) {
+      Stream<String> classes = Stream.of(each.getValue()).map(StackTraceElement::getClassName);
+      if (classes.anyMatch(name -> name.endsWith("ManagedSelector"))) {
         Object blocker = fieldOfType(each.getKey(), Thread.class, "Interruptible");
         Object selector =
             blocker == null ? null : fieldOfType(blocker, blocker.getClass(), "AbstractSelector");
