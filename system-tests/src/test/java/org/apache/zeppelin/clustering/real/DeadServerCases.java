@@ -40,7 +40,11 @@ public class DeadServerCases {
   @Test
   public void afterAShortageAServerWorksOrHasExited() throws Exception {
     long third = cluster.pid(3);
-    damage(third, FaultAgent.SHORTAGE);
+    try {
+      damage(third, FaultAgent.SHORTAGE);
+    } catch (IOException noAnswer) {
+      assertHas(cluster.log(3), "Zeppelin exits", "metadata");
+    }
     cluster.await("server 3", 100, 1_000, () -> !runs(third) || works(3), done -> done);
     assertFalse(cluster.log(3).contains("heap has been full"));
     SHARED.startIfDown(3);

@@ -16,6 +16,8 @@ public final class FaultAgent {
   static final String SHORTAGE = "shortage";
   static final String SELECTOR = "selector";
 
+  private static final long SECOND = 1_000_000_000;
+
   private static Object[] leak;
 
   private FaultAgent() {}
@@ -23,11 +25,11 @@ public final class FaultAgent {
   /** Called by the JVM. */
   public static void agentmain(String fault, Instrumentation jvm) throws Exception {
     if (fault.equals(HEAP)) {
-      new Thread(() -> keepTheHeapFull(Integer.MAX_VALUE), "leak").start();
+      new Thread(() -> keepTheHeapFull(Integer.MAX_VALUE, 3), "leak").start();
       return;
     }
     if (fault.equals(SHORTAGE)) {
-      keepTheHeapFull(6);
+      keepTheHeapFull(15, 0);
       leak = null;
       return;
     }
@@ -39,10 +41,11 @@ public final class FaultAgent {
     }
   }
 
-  private static void keepTheHeapFull(int rounds) {
-    for (int round = 0; round < rounds; round++) {
-      LockSupport.parkNanos(3_000_000_000L);
-      for (int bytes = 1 << 20; bytes >= 1 << 8; ) {
+  private static void keepTheHeapFull(int seconds, int pauseSeconds) {
+    long end = System.nanoTime() + seconds * SECOND;
+    while (end - System.nanoTime() > 0) {
+      LockSupport.parkNanos(pauseSeconds * SECOND);
+      for (int bytes = 1 << 20; bytes >= 1 << 8 && end - System.nanoTime() > 0; ) {
         try {
           leak = new Object[] {leak, new byte[bytes]};
         } catch (OutOfMemoryError e) {

@@ -207,11 +207,10 @@ public class OutageCases {
     assertHas(onServer(0, "events", "--local", home), "became the leader");
     assertHas(onServer(0, "logs", cluster.id(1), "--local", home), "INFO");
     assertHas(onServer(2, "logs", "localhost", "--local", home), "use one of", cluster.id(2));
-    if (manager == 1) {
-      assertHas(onServer(0, "logs", "sample-shared_process", "--local", home), "finished by");
-    } else {
-      assertHas(onServer(1, "logs", "sample-shared_process", "--local", home), cluster.id(manager));
-    }
+    assertHas(onServer(1, "logs", cluster.id(2), "--local", home), "refuses connections");
+    assertHas(
+        onServer(manager == 1 ? 0 : 1, "logs", "sample-shared_process", "--local", home),
+        manager == 1 ? "finished by" : "refuses connections");
   }
 
   private void theCommandLineNamesTheOutage(String name, String url) throws Exception {
