@@ -290,6 +290,31 @@ public class SilentMachineCases {
     assertEquals("42", new Started(1, note, get("walled")).awaitEnd("FINISHED"));
   }
 
+  /** As on YARN, the process outlives the machine of its manager. It has no open connection. */
+  @Test
+  public void aConnectToAManagerWithoutPowerEndsAtTheTakeover() throws Exception {
+    onMachine3("calling");
+    cluster.script("drain", "3");
+    int manager = cluster.await("a manager", () -> cluster.manager(1, "calling"), it -> it != 3);
+    StartedParagraph run =
+        new StartedParagraph(cluster, 3 - manager, threeLines("calling", "calling"));
+    cluster.await("the run", () -> on("cat /tmp/calling"), "begun"::equals);
+    cluster.script("power-off", String.valueOf(manager));
+    try {
+      String machine = SHARED.dir() + "/machines/3";
+      String lost = cluster.host(manager);
+      Shell.run(RealCluster.machineScript(), "run-as-root", machine, "ss", "-Kt", "dst", lost);
+      on("touch /tmp/calling-second /tmp/calling-third");
+
+      // Linux gives up a connect after two minutes, which is longer than this waits.
+      cluster.awaitText("the end of the run", run::read, "FINISHED");
+      assertEquals("one\ntwo\nthree", run.awaitEnd("FINISHED"));
+    } finally {
+      cluster.script("boot", String.valueOf(manager));
+      cluster.script("undrain", "3");
+    }
+  }
+
   private static String firewall(String commands) throws IOException, InterruptedException {
     return Shell.run(
         RealCluster.machineScript(), "run-as-root", SHARED.dir() + "/machines/3", "nft", commands);

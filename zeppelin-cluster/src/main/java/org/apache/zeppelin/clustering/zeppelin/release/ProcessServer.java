@@ -54,6 +54,8 @@ final class ProcessServer {
       NamedMember.field(HANG_UP, REMOTE + "PooledRemoteClient", "clientPool");
   static final NamedMember CONNECTIONS =
       NamedMember.field(HANG_UP, REMOTE + "PooledRemoteClient", "remoteClientFactory");
+  static final NamedMember OPENER =
+      NamedMember.field(HANG_UP, REMOTE + "RemoteClientFactory", "supplier");
 
   static final NamedMember CONNECTOR =
       NamedMember.field(

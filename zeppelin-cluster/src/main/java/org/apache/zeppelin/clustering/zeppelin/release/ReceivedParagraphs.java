@@ -118,7 +118,7 @@ public final class ReceivedParagraphs extends Application {
 
   private final String answer;
 
-  public ReceivedParagraphs(ApplicationContext context) {
+  public ReceivedParagraphs(ApplicationContext context) throws InvocationTargetException {
     super(context);
     answer = record().apply(context.getApplicationInstanceId(), context.getParagraphId());
   }
@@ -133,9 +133,10 @@ public final class ReceivedParagraphs extends Application {
 
   /** The record may be of another release's jar, so only an interface of the JDK is used. */
   @SuppressWarnings("unchecked")
-  private static BinaryOperator<String> record() {
+  private static BinaryOperator<String> record() throws InvocationTargetException {
     Thread server = ProcessServer.find();
     synchronized (server.getClass()) {
+      AbortableConnects.install(ProcessServer.CLIENT.call(server));
       Object jobs = ProcessServer.JOBS.read(server);
       if (!Proxy.isProxyClass(jobs.getClass())) {
         Jobs known = new Jobs((Map<Object, Object>) jobs, new CheckedEvents(server));

@@ -51,6 +51,7 @@ public final class ReconnectedProcess extends Application {
     AngularObjectRegistryListener former = group.getAngularObjectRegistry().getListener();
     AngularObjectRegistryListener client =
         (AngularObjectRegistryListener) ProcessServer.CLIENT.call(server);
+    AbortableConnects.install(client);
     Object formerCalls = ProcessServer.CALLS.read(former);
     complete(group, (DistributedResourcePool) ProcessServer.POOL.call(server), client);
     CheckedEvents events = new CheckedEvents(server);
@@ -88,6 +89,7 @@ public final class ReconnectedProcess extends Application {
     pool.getClass().getMethod("close").invoke(pool);
     RemoteClientFactory<?> connections =
         (RemoteClientFactory<?>) ProcessServer.CONNECTIONS.read(calls);
+    AbortableConnects.abort(connections);
     for (int attempt = 1; ; attempt++) {
       try {
         connections.close();

@@ -77,6 +77,7 @@ public final class Releases {
             ProcessServer.CALLS,
             ProcessServer.IDLE,
             ProcessServer.CONNECTIONS,
+            ProcessServer.OPENER,
             ProcessServer.CONNECTOR,
             ProcessServer.CLIENT));
     return members;

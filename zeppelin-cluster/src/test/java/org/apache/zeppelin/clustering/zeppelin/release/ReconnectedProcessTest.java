@@ -9,7 +9,9 @@ import static org.mockito.Mockito.when;
 
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -41,13 +43,10 @@ public class ReconnectedProcessTest {
   /** Spark's listener, for example, keeps the client of the paragraph that has opened Spark. */
   @Test
   public void everyEarlierEventClientCallsThePresentManager() throws Exception {
-    RemoteInterpreterServer server = new RemoteInterpreterServer(null, 0, ":", "group", true);
-    server.init(new HashMap<>());
-    RemoteInterpreterEventClient first = new RemoteInterpreterEventClient("127.0.0.1", 0, 1);
-    InterpreterGroup group = new InterpreterGroup("group");
-    group.setAngularObjectRegistry(new AngularObjectRegistry("group", first));
-    group.setResourcePool(new DistributedResourcePool("group", first));
-    NamedMember.field("", ProcessServer.TYPE, "interpreterGroup").write(server, group);
+    RemoteInterpreterServer server = processServer();
+    InterpreterGroup group = (InterpreterGroup) ProcessServer.GROUP.call(server);
+    RemoteInterpreterEventClient first =
+        (RemoteInterpreterEventClient) group.getAngularObjectRegistry().getListener();
     List<RemoteInterpreterEventClient> clients = new ArrayList<>(List.of(first));
     server.start();
     TestNodes.await("the server", server::isRunning);
@@ -70,13 +69,8 @@ public class ReconnectedProcessTest {
 
   @Test
   public void aReadOfAValueWaitsForTheNextManager() throws Exception {
-    RemoteInterpreterServer server = new RemoteInterpreterServer(null, 0, ":", "group", true);
-    server.init(new HashMap<>());
-    RemoteInterpreterEventClient first = new RemoteInterpreterEventClient("127.0.0.1", 0, 1);
-    InterpreterGroup group = new InterpreterGroup("group");
-    group.setAngularObjectRegistry(new AngularObjectRegistry("group", first));
-    group.setResourcePool(new DistributedResourcePool("group", first));
-    NamedMember.field("", ProcessServer.TYPE, "interpreterGroup").write(server, group);
+    RemoteInterpreterServer server = processServer();
+    InterpreterGroup group = (InterpreterGroup) ProcessServer.GROUP.call(server);
     ResourcePool other = new LocalResourcePool("other");
     other.put("colour", "green");
     RemoteInterpreterEventService.Iface events = mock(RemoteInterpreterEventService.Iface.class);
@@ -114,6 +108,50 @@ public class ReconnectedProcessTest {
       ((TServer) NamedMember.field("", ProcessServer.TYPE, "server").read(server)).stop();
       server.join();
     }
+  }
+
+  /** Linux drops the requests for connections while the queue of a port is full. */
+  @Test
+  public void aTakeoverEndsAConnectToTheLostManager() throws Exception {
+    RemoteInterpreterServer server = processServer();
+    List<Socket> queued = new ArrayList<>();
+    server.start();
+    TestNodes.await("the server", server::isRunning);
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      for (int place = 0; place < 2; place++) {
+        queued.add(new Socket(silent.getInetAddress(), silent.getLocalPort()));
+      }
+      takeOver(server, silent.getLocalPort());
+      RemoteInterpreterEventClient client =
+          (RemoteInterpreterEventClient) ProcessServer.CLIENT.call(server);
+      Thread paragraph =
+          new Thread(() -> client.onInterpreterOutputAppend("note", "paragraph", 0, "text"));
+      paragraph.start();
+      TestNodes.await(
+          "the connect",
+          () -> Arrays.toString(paragraph.getStackTrace()).contains("RemoteClientFactory.create"));
+
+      takeOver(server, FreePorts.one());
+
+      TestNodes.await("the end of the call", () -> !paragraph.isAlive());
+    } finally {
+      for (Socket socket : queued) {
+        socket.close();
+      }
+      ((TServer) NamedMember.field("", ProcessServer.TYPE, "server").read(server)).stop();
+      server.join();
+    }
+  }
+
+  private static RemoteInterpreterServer processServer() throws Exception {
+    RemoteInterpreterServer server = new RemoteInterpreterServer(null, 0, ":", "group", true);
+    server.init(new HashMap<>());
+    RemoteInterpreterEventClient first = new RemoteInterpreterEventClient("127.0.0.1", 0, 1);
+    InterpreterGroup group = new InterpreterGroup("group");
+    group.setAngularObjectRegistry(new AngularObjectRegistry("group", first));
+    group.setResourcePool(new DistributedResourcePool("group", first));
+    NamedMember.field("", ProcessServer.TYPE, "interpreterGroup").write(server, group);
+    return server;
   }
 
   private static void takeOver(RemoteInterpreterServer server, int port) throws Exception {
