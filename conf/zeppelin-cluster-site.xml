@@ -662,7 +662,8 @@
     <description>Per server. When this file appears, the server drains itself. If the file has the
       word restart, idle interpreter processes end; otherwise they stay. The server deletes the file
       when it has no work and a majority of the voters stays online with all notes, or when the
-      whole cluster stops. For scripts without a login.</description>
+      whole cluster stops or has no leader. The word leave acts like restart, but also waits until
+      the server is removed. For scripts without a login.</description>
   </property>
   <property>
     <name>zeppelin.cluster.interpreter.close.timeout.ms</name>

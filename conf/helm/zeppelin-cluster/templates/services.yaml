@@ -35,3 +35,14 @@ spec:
     - {name: raft, port: 6000}
     - {name: service, port: 7000}
     - {name: rpc, port: 12320}
+---
+# Only its name matters: it tells a pod that stops whether it will return. See pre-stop.sh.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ .Release.Name }}-size-{{ .Values.replicas }}
+  labels: {{- include "zeppelin-cluster.labels" . | nindent 4 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {{- include "zeppelin-cluster.selector" . | nindent 4 }}

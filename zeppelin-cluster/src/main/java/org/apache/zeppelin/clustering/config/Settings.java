@@ -739,8 +739,9 @@ public final class Settings {
               "When this file appears, the server drains itself. If the file has the word"
                   + " restart, idle interpreter processes end; otherwise they stay. The server"
                   + " deletes the file when it has no work and a majority of the voters stays"
-                  + " online with all notes, or when the whole cluster stops. For scripts without"
-                  + " a login.");
+                  + " online with all notes, or when the whole cluster stops or has no leader."
+                  + " The word leave acts like restart, but also waits until the server is removed."
+                  + " For scripts without a login.");
 
   public static final Setting<Integer> INTERPRETER_CLOSE_TIMEOUT_MS =
       STOPS

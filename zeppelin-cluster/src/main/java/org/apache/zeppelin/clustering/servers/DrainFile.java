@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Several servers can be stopped at once. Each commits its drain before it counts the others,
  * and counts none that is drained. So those that stop first leave a majority behind.
+ *
+ * <p>A server that will not return waits until it is removed, because a stopped voter would cost
+ * the cluster its tolerance of faults. {@link ListedMembers} on the leader removes it.
  */
 public final class DrainFile implements Runnable {
 
@@ -35,6 +39,7 @@ public final class DrainFile implements Runnable {
   private final BooleanSupplier member;
   private final Consumer<String> lead;
   private String reported = "";
+  private volatile boolean leaving;
 
   /**
    * @param member false before this server has joined the cluster, and after it has left
@@ -76,12 +81,32 @@ public final class DrainFile implements Runnable {
     reported = problem;
   }
 
+  /** True if the file has asked this server to stop after its removal. Thread-safe. */
+  public boolean isLeaving() {
+    return leaving;
+  }
+
   /** Returns why this server must keep running. */
   Optional<String> prepare() throws IOException {
-    String self = servers.id();
+    String word = SavedText.read(file).strip().replaceAll("^[\"']|[\"']$", "");
+    leaving = word.equalsIgnoreCase("leave");
     if (!member.getAsBoolean() || !metadata.status().majority()) {
       return Optional.empty();
     }
+    try {
+      return prepare(leaving || word.equalsIgnoreCase("restart") ? Drain.RESTART : Drain.STAY);
+    } catch (MetadataUnavailableException e) {
+      // The request has waited for an election. Servers that answer polls on open connections
+      // cannot elect a leader when their names have gone, as after "helm uninstall".
+      if (metadata.status().leader().isEmpty()) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  private Optional<String> prepare(Drain processes) {
+    String self = servers.id();
     List<ServerView> all = servers.list();
     List<ServerView> staying =
         all.stream()
@@ -92,7 +117,6 @@ public final class DrainFile implements Runnable {
     if (staying.isEmpty() || own.isEmpty()) {
       return Optional.empty();
     }
-    Drain processes = processes();
     if (own.get().state() != ServerState.OFFLINE
         && !own.get().drain().equals(Optional.of(processes))) {
       servers.drain(self, processes);
@@ -101,22 +125,21 @@ public final class DrainFile implements Runnable {
     Membership members = metadata.status().members();
     StopDecision stop = StopDecision.of(self, all, members, RemainingWork.read(metadata));
     // Nobody reads a warning here, so only a safe stop goes ahead.
-    if (stop.verdict() == StopDecision.Verdict.SAFE) {
+    boolean safe = stop.verdict() == StopDecision.Verdict.SAFE;
+    if (safe && !leaving) {
       return Optional.empty();
     }
     // A pod that stops gets no new file of members, so it would remove nobody as the leader.
     if (stop.verdict() != StopDecision.Verdict.BUSY && metadata.status().leading()) {
       staying.stream().map(ServerView::id).filter(members::votes).findFirst().ifPresent(lead);
     }
+    if (safe) {
+      return Optional.of("it waits until the leader removes it from the members");
+    }
     String unsaved =
         own.get().load().stream()
             .flatMap(RemainingWork::unsavedNotes)
             .collect(Collectors.joining(", "));
     return Optional.of(stop.reason() + (unsaved.isEmpty() ? "" : "; waiting for " + unsaved));
-  }
-
-  private Drain processes() throws IOException {
-    String text = SavedText.read(file).strip();
-    return text.matches("(?i)[\"']?restart[\"']?") ? Drain.RESTART : Drain.STAY;
   }
 }

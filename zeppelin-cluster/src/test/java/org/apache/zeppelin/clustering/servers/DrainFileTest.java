@@ -6,6 +6,7 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
 import org.apache.zeppelin.clustering.servers.wire.Load;
@@ -49,6 +51,7 @@ public class DrainFileTest {
   private final Set<String> incomplete = new HashSet<>();
   private final List<String> leaders = new ArrayList<>();
   private List<String> unreachable = List.of();
+  private Optional<String> leader = Optional.of("a");
   private boolean member = true;
   private int runs;
   private List<FailingOperation> failing = List.of();
@@ -58,8 +61,7 @@ public class DrainFileTest {
   public void fiveVoters() {
     Membership members = Membership.of(ALL, List.of());
     when(metadata.status())
-        .thenAnswer(
-            call -> new MetadataStatus(Optional.empty(), 1, true, members, unreachable, List.of()));
+        .thenAnswer(call -> new MetadataStatus(leader, 1, true, members, unreachable, List.of()));
     when(metadata.rows(any())).thenReturn(CompletableFuture.completedFuture(List.of()));
     when(servers.id()).thenAnswer(call -> self);
     when(servers.list())
@@ -133,6 +135,27 @@ public class DrainFileTest {
     unreachable = List.of();
     ALL.forEach(server -> drains.put(server, Drain.STAY));
     assertTrue(mayStop("a", "stay"));
+  }
+
+  /** Open connections still answer polls after the names of the servers have gone. */
+  @Test
+  public void nothingDelaysAServerWhoseMajorityElectsNoLeader() throws IOException {
+    doThrow(new MetadataUnavailableException("no leader answered", List.of(), null))
+        .when(servers)
+        .list();
+    assertFalse("a slow leader", mayStop("a", "stay"));
+    leader = Optional.empty();
+    assertTrue(mayStop("a", "stay"));
+  }
+
+  @Test
+  public void aServerThatLeavesStopsAfterItsRemovalAndLetsAnotherOneLead() throws IOException {
+    assertFalse(mayStop("a", "leave\n"));
+    assertEquals(Map.of("a", Drain.RESTART), drains);
+    assertFalse(mayStop("a", "leave\n"));
+    assertEquals(List.of("b"), leaders);
+    member = false;
+    assertTrue(mayStop("a", "leave\n"));
   }
 
   @Test

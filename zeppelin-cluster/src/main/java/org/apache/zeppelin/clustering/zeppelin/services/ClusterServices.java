@@ -280,7 +280,7 @@ public final class ClusterServices {
     settings.bindWarning().ifPresent(LOGGER::warn);
     settings.securityWarning().ifPresent(LOGGER::warn);
     // Before the waits below: a server that waits can be stopped at once.
-    config.get(Settings.DRAIN_FILE).ifPresent(this::watchDrainFile);
+    Optional<DrainFile> drainFile = config.get(Settings.DRAIN_FILE).map(this::watchDrainFile);
     tls.ifPresent(ClusterTls::start);
     try {
       rpc.start();
@@ -323,7 +323,7 @@ public final class ClusterServices {
     }
     config
         .get(Settings.MEMBERS_FILE)
-        .ifPresent(file -> followMembersFile(new MembersFile(file), refuse));
+        .ifPresent(file -> followMembersFile(new MembersFile(file), drainFile, refuse));
     // Zeppelin fails if another server creates it at the same moment, and reports other failures.
     settings.storage().usedDirectory().map(Path::toFile).ifPresent(File::mkdirs);
     // In the background: a server without a majority must start, and tell its users so.
@@ -331,7 +331,7 @@ public final class ClusterServices {
     return first;
   }
 
-  private void watchDrainFile(Path file) {
+  private DrainFile watchDrainFile(Path file) {
     DrainFile drain =
         new DrainFile(
             file,
@@ -340,16 +340,22 @@ public final class ClusterServices {
             () -> joined && metadataServer.problem().isEmpty(),
             members()::lead);
     servers.reconciler().action("drain-file", drain::run).every(DRAIN_FILE_MILLIS).wake();
+    return drain;
   }
 
-  private void followMembersFile(MembersFile file, Consumer<RuntimeException> refuse) {
+  private void followMembersFile(
+      MembersFile file, Optional<DrainFile> drain, Consumer<RuntimeException> refuse) {
     ListedMembers listed =
         new ListedMembers(
             file,
             metadata,
             members(),
             memberControl(),
-            metadataServer::problem,
+            // The outdated file of a server that leaves is no reason for a restart.
+            () ->
+                drain.filter(DrainFile::isLeaving).isPresent()
+                    ? Optional.empty()
+                    : metadataServer.problem(),
             why -> refuse.accept(new RestartNeededException(why)));
     servers.reconciler().action("members-file", listed::run).every(1_000).wake();
   }
