@@ -26,6 +26,8 @@ final class PodMarks {
   private static final Logger LOGGER = LoggerFactory.getLogger(PodMarks.class);
   private static final String PROCESS_NAME = "zeppelin.cluster.pod.process";
   private static final String POD_NAME = "zeppelin.k8s.interpreter.pod.name";
+  private static final String OWNER_LABEL = "zeppelin-cluster/owner";
+  private static final int MAX_LABEL_LENGTH = 63;
   private static final String LAST_OUTPUT = "terminationMessagePolicy";
 
   private final KubernetesApi api;
@@ -76,12 +78,21 @@ final class PodMarks {
         for (String tag : tags.split(",", -1)) {
           object.part("metadata").part("labels").set(tag, "true");
         }
+        labelOwner(object);
         PodStatus.container(object).ifPresent(it -> adapt(it, binding(bindings, PROCESS_NAME)));
       }
       configMap.ifPresent(it -> addOwner(object, it));
       marked.append("---\n").append(object).append('\n');
     }
     return objects.isEmpty() ? yaml : marked.toString();
+  }
+
+  /** The chart's NetworkPolicy selects pods by this label, so it needs no call that could fail. */
+  private void labelOwner(KubernetesObject object) {
+    String name = owner.substring(owner.indexOf('/') + 1);
+    if (!name.isEmpty() && name.length() <= MAX_LABEL_LENGTH) {
+      object.part("metadata").part("labels").set(OWNER_LABEL, name);
+    }
   }
 
   private void adapt(KubernetesObject container, String processName) {

@@ -158,6 +158,7 @@ public class PodsTest {
       pods.mark("template", bindings(namespace));
 
       assertTrue(PodStatus.tags(main).contains(LAUNCH));
+      assertEquals("release", main.text("metadata.labels.zeppelin-cluster/owner"));
       assertFalse(further.has("metadata.labels"));
       assertEquals(namespace.equals("own"), main.has("metadata.ownerReferences"));
     }
