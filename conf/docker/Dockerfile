@@ -30,3 +30,7 @@ USER 1000
 # Metadata, notes and logins of the cluster.
 VOLUME /opt/zeppelin/cluster
 EXPOSE 8080 6000 7000
+
+# As in Zeppelin's image, except that the JVM's status after SIGTERM does not count as an error.
+ENTRYPOINT ["/usr/bin/tini", "-e", "143", "--"]
+CMD ["bin/zeppelin.sh"]
