@@ -61,6 +61,10 @@ audit:
 # How long a pod that is to stop waits for running paragraphs.
 drainSeconds: 600
 
+# The pods run no server, so that you can run "restore" or "recover" in them. Change it only with the
+# steps in docs/kubernetes.md.
+maintenance: false
+
 # Zeppelin's Kubernetes launcher runs each interpreter process in a pod of its own, and Spark's
 # executors in further pods. Without it, they run in the pods of the servers.
 launcher:

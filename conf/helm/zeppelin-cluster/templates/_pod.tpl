@@ -88,6 +88,9 @@ spec:
         - {name: raft, containerPort: 6000}
         - {name: service, containerPort: 7000}
         - {name: rpc, containerPort: 12320}
+      {{- if .Values.maintenance }}
+      args: [sleep, infinity]
+      {{- else }}
       # A new server opens its web port only as a member. It is restarted after 11 minutes.
       startupProbe:
         {{- include "zeppelin-cluster.probe" (list . "liveness") | nindent 8 }}
@@ -110,6 +113,7 @@ spec:
               - /etc/zeppelin-cluster/pre-stop.sh
               - /tmp/zeppelin-cluster-drain
               - {{ if .Values.launcher.enabled }}stay{{ else }}restart{{ end }}
+      {{- end }}
       {{- $resources := deepCopy (.Values.resources | default dict) }}
       {{- /* Another request is no bound that the administrator has chosen. */}}
       {{- if eq (toString ($resources.requests).memory) "3Gi" }}
@@ -168,7 +172,7 @@ context and the checksum of the new pod.
 {{- define "zeppelin-cluster.requireReady" -}}
 {{- $root := first . }}
 {{- $present := lookup "apps/v1" "StatefulSet" $root.Release.Namespace $root.Release.Name }}
-{{- if and $present (ne (dig "metadata" "annotations" "checksum/pod" "" $present) (last .)) }}
+{{- if and $present (not $root.Values.maintenance) (ne (dig "metadata" "annotations" "checksum/pod" "" $present) (last .)) }}
 {{- $down := "" }}
 {{- range until (int (min $present.spec.replicas $root.Values.replicas)) }}
 {{- $name := printf "%s-%d" $root.Release.Name . }}
