@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Simulates machines with Linux namespaces, for dev/cluster.sh, chaos and the pods of KubernetesIT.
+# Simulates machines with Linux namespaces, for dev/cluster.sh and chaos.
 
 set -euo pipefail
 
@@ -20,8 +20,6 @@ the absolute path of a folder for its state. For Zeppelin servers, use 'dev/clus
   boot DIR NAME ADDRESS UID:GID [OPTION]...
     --bind SOURCE TARGET    the machine has this file or folder at TARGET
     --layer SOURCE TARGET   the same for a folder, but changes are private and end at power-off
-    --hosts FILE            /etc/hosts is a link to this file of the machine
-    --group GID             additional group of the user
     --user-namespaces yes   the machine permits user namespaces; a container does not
   run DIR COMMAND...        run a command as the user, with the environment of the caller
   run-as-root DIR COMMAND...
@@ -123,7 +121,7 @@ layer() {
 }
 
 init() {
-  local name=$1 address=$2 user=$3 groups=${3#*:} top=$dir/root path stat nested=no
+  local name=$1 address=$2 user=$3 top=$dir/root path stat nested=no
   local etc=$top/.layers/etc/upper
   shift 3
   hostname "$name"
@@ -147,14 +145,12 @@ init() {
     case $1 in
       --bind) bind_path "$2" "$3" && shift ;;
       --layer) layer "$2" "$3" && chown "$user" "$top$3" && shift ;;
-      --hosts) ln -sf -- "$2" "$top/etc/hosts" ;;
-      --group) groups+=,$2 ;;
       --user-namespaces) nested=$2 ;;
       *) false ;;
     esac || fail "cannot apply the option $1 ${2:-}: see 'dev/machine.sh help'"
     shift 2
   done
-  printf '%s\n' "--reuid=${user%:*}" "--regid=${user#*:}" "--groups=$groups" >"$dir/user"
+  printf '%s\n' "--reuid=${user%:*}" "--regid=${user#*:}" "--groups=${user#*:}" >"$dir/user"
   # This /proc is still that of the host. A pid can be reused, so the start time is stored, too.
   read -r -a stat </proc/self/stat
   printf '%s %s\n' "${stat[0]}" "${stat[21]}" >"$dir/init"

@@ -2,12 +2,15 @@
 package org.apache.zeppelin.clustering.real;
 
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -62,17 +65,23 @@ final class StartedClusters {
       }
     }
     for (Path folder : List.of(dir.resolve("hadoop/logs"), dir.resolve("log"))) {
-      if (!Files.isDirectory(folder)) {
-        continue;
-      }
-      List<Path> files;
-      try (Stream<Path> all = Files.walk(folder)) {
-        files = all.filter(Files::isRegularFile).collect(Collectors.toList());
-      }
-      for (Path file : files) {
-        logs.put(dir.getParent().relativize(file), Files.readAllBytes(file));
-      }
+      addFiles(folder.toFile(), dir.getParent(), logs);
     }
     return logs;
+  }
+
+  /** A kubelet can delete files and folders meanwhile. */
+  private static void addFiles(File folder, Path top, Map<Path, byte[]> logs) throws IOException {
+    for (File file : Objects.requireNonNullElse(folder.listFiles(), new File[0])) {
+      if (file.isFile()) {
+        try {
+          logs.put(top.relativize(file.toPath()), Files.readAllBytes(file.toPath()));
+        } catch (NoSuchFileException deleted) {
+          // The rig has kept a link to it.
+        }
+      } else {
+        addFiles(file, top, logs);
+      }
+    }
   }
 }
