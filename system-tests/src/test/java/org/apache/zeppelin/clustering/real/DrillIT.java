@@ -580,7 +580,8 @@ public class DrillIT {
   private static void assertParagraphsCannotReadFormerSettings() throws Exception {
     String host = ann().statusOfProcess("sample").get("runsOn").getAsString();
     String file =
-        site.run(host + "$", "ls /opt/zeppelin/conf/.before-restore-*/interpreter.json | head -n 1");
+        site.run(
+            host + "$", "ls /opt/zeppelin/conf/.before-restore-*/interpreter.json | head -n 1");
     assertHas(file, "interpreter.json");
     String paragraph = team.write(1, plan, "%sample cat " + file.strip());
     assertEquals("ERROR", ann().run(1, plan, paragraph).code);

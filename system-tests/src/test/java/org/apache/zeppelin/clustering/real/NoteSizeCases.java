@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import org.apache.zeppelin.clustering.client.Caller;
-import java.net.http.HttpResponse;
-import java.util.Collections;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
@@ -11,9 +8,12 @@ import static org.junit.Assert.assertFalse;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.junit.ClassRule;
 import org.junit.Test;
 

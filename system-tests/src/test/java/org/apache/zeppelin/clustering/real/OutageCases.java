@@ -108,8 +108,7 @@ public class OutageCases {
     String slow = ann.note(1, "slow");
     String run = "/api/notebook/run/" + slow + "/" + ann.paragraph(1, slow, "%sample sleep 14000");
     List<String> reads =
-        List.of(
-            "/", PAGE, "/api/security/ticket", "/api/cluster/status", "/api/notebook/" + note);
+        List.of("/", PAGE, "/api/security/ticket", "/api/cluster/status", "/api/notebook/" + note);
     Map<String, List<CompletableFuture<HttpResponse<String>>>> calls = new LinkedHashMap<>();
     behindEach((name, url) -> browser.run(WATCH));
     long pid = cluster.pid(3);

@@ -15,8 +15,8 @@ import org.apache.shiro.web.util.WebUtils;
 
 /**
  * Leads a browser that opens the page "Cluster" without a login to Zeppelin's start page, whose
- * script {@code menu.js} leads it back. The usual way, through {@code api/login}, loses the
- * target. Thread safe.
+ * script {@code menu.js} leads it back. The usual way, through {@code api/login}, loses the target.
+ * Thread safe.
  */
 final class PageLogin extends AbstractFilter {
 

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has this server index each changed note when its owner has released it, also after a downtime.
- * A file records the log index that the index has reached, and the notes that still wait.
+ * Has this server index each changed note when its owner has released it, also after a downtime. A
+ * file records the log index that the index has reached, and the notes that still wait.
  *
  * <p>One thread calls {@link #run}, at most once a second.
  */

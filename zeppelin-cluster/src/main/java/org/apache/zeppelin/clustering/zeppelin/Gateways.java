@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
-import org.apache.zeppelin.clustering.web.RequestBodies;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +37,7 @@ import org.apache.zeppelin.clustering.web.LogRequests;
 import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.web.OutsideRequests;
 import org.apache.zeppelin.clustering.web.ProcessActions;
+import org.apache.zeppelin.clustering.web.RequestBodies;
 import org.apache.zeppelin.clustering.web.RestAnswers;
 import org.apache.zeppelin.clustering.web.Rights;
 import org.apache.zeppelin.clustering.web.RunRequests;

@@ -128,7 +128,8 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       ConfEnvironment.requireNoVariables(ofSetting, request.properties(), request.userName());
     }
     Optional<Boolean> confined = confinement.decide(setting, ofSetting, request);
-    Map<String, String> overrides = new HashMap<>(directory.overrides(setting, request.properties()));
+    Map<String, String> overrides =
+        new HashMap<>(directory.overrides(setting, request.properties()));
     confined.ifPresent(value -> overrides.put(ConfinedLaunches.VARIABLE, value.toString()));
     Properties properties = new Properties();
     properties.putAll(request.properties());
