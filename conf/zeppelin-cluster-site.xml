@@ -41,8 +41,8 @@
     <name>zeppelin.cluster.dir</name>
     <value>cluster</value>
     <description>Per server. The directory of the replicated metadata, and of all notes and their
-      revisions. A relative path starts at Zeppelin's home. Do not delete it. docs/storage.md
-      describes backup and recovery.</description>
+      revisions. A relative path starts at Zeppelin's home. Do not delete it. docs/backup.md
+      describes backup and restore.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.storage</name>
@@ -451,9 +451,9 @@
   <property>
     <name>zeppelin.cluster.notes.copy.dir</name>
     <value>notebook-copy</value>
-    <description>Per server. Directory in which a server keeps a copy of all notes as ordinary
-      files, relative to zeppelin.cluster.dir. A Zeppelin without this module can use it as its
-      zeppelin.notebook.dir. If empty, there is no copy. Zeppelin ignores an empty value in
+    <description>Per server. Directory in which a server keeps all notes as plain files, relative
+      to zeppelin.cluster.dir. A Zeppelin without this module can use it as its
+      zeppelin.notebook.dir. If empty, there are none. Zeppelin ignores an empty value in
       zeppelin-site.xml, so set that with install.sh.</description>
   </property>
   <property>

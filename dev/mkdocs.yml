@@ -48,10 +48,11 @@ nav:
   - docs/reliability.md
   - docs/first-cluster.md
   - docs/security.md
-  - docs/storage.md
+  - docs/backup.md
   - docs/operations.md
   - docs/writing-notes.md
   - Plan a cluster:
+      - docs/storage.md
       - docs/sizing.md
       - docs/performance.md
       - docs/tested.md
@@ -61,18 +62,27 @@ nav:
       - docs/installation.md
       - docs/load-balancer.md
       - docs/logins.md
-      - docs/hadoop.md
-      - docs/run-modes.md
       - docs/docker.md
       - docs/kubernetes.md
+  - Fit it to your site:
+      - docs/run-modes.md
+      - docs/hadoop.md
+      - docs/kerberos.md
+      - docs/copy.md
+      - docs/mirror.md
+      - docs/second-user.md
   - Operate it:
+      - docs/users.md
       - docs/interpreters.md
       - docs/monitoring.md
       - docs/audit.md
       - docs/history.md
-      - docs/troubleshooting.md
       - docs/upgrade.md
       - CHANGELOG.md
+  - Repair it:
+      - docs/troubleshooting.md
+      - docs/disasters.md
+      - docs/clones.md
   - Build pipelines:
       - docs/runs.md
       - docs/schedules.md

@@ -218,12 +218,14 @@ public abstract class CompanyLogin {
     return write(sessions + example(heading, "ini") + example("Logins", "ini"), addresses);
   }
 
-  /** The first block of this language below the heading in docs/logins.md. */
+  /** The first block of this language below the heading, in the pages about logins. */
   static String example(String heading, String language) throws IOException {
-    String page = Files.readString(Balancer.conf("../docs/logins.md"));
+    String page =
+        Files.readString(Balancer.conf("../docs/logins.md"))
+            + Files.readString(Balancer.conf("../docs/kerberos.md"));
     Matcher block =
         Pattern.compile("(?s)# " + heading + "\n.*?```" + language + "\n(.*?)```").matcher(page);
-    assertTrue("docs/logins.md has no example for " + heading, block.find());
+    assertTrue("The manual has no example for " + heading, block.find());
     return block.group(1);
   }
 

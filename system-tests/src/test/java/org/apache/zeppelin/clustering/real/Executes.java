@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
 @Repeatable(Executes.All.class)
 @interface Executes {
 
-  /** As in a link, such as {@code storage.md#lost-disks}. */
+  /** As in a link, such as {@code disasters.md#lost-disks}. */
   String section();
 
   int blocks() default 1;

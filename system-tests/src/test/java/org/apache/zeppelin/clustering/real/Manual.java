@@ -28,7 +28,7 @@ final class Manual {
 
   /** A fenced block. Immutable. */
   static final class Block {
-    /** As in a link, such as {@code storage.md#lost-disks}. */
+    /** As in a link, such as {@code disasters.md#lost-disks}. */
     final String section;
 
     /** Empty if the lines have no prompts. */

@@ -16,14 +16,25 @@ import org.junit.Test;
 public class ProceduresTest {
 
   private static final List<String> PAGES =
-      List.of("operations.md", "storage.md", "installation.md", "upgrade.md", "security.md");
+      List.of(
+          "backup.md",
+          "clones.md",
+          "copy.md",
+          "disasters.md",
+          "installation.md",
+          "operations.md",
+          "second-user.md",
+          "security.md",
+          "storage.md",
+          "upgrade.md",
+          "users.md");
 
   /** The sections with one block that {@link DrillIT} does not type, and why. */
   private static final Map<String, String> EXCEPTIONS =
       Map.of(
           "installation.md#packages", "only a part of a command; there is no package to test with",
           "installation.md#java", "a line of a file; ReleaseIT runs processes on another Java",
-          "security.md#a-second-user", "HiddenSecretCases runs it, with the paths of its machines",
+          "second-user.md#a-second-user", "HiddenSecretCases runs it, with its own paths",
           "security.md#what-is-in-the-jar", "it downloads a database from the internet");
 
   private static List<Manual.Block> blocks() throws IOException {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     })
 final class BackupCommand extends ClusterCommand {
 
-  /** docs/storage.md has the same list. */
+  /** docs/backup.md has the same list. */
   static final String LEFT_OUT =
       "Not in the backup, so copy these yourself: shiro.ini, zeppelin-site.xml,"
           + " zeppelin-env.sh, zeppelin-cluster-env.sh and zeppelin-cluster.options of "

@@ -71,8 +71,8 @@ public final class Settings {
           .text(
               "The directory of the replicated metadata, and"
                   + " of all notes and their revisions. A relative path starts at"
-                  + " Zeppelin's home. Do not delete it. docs/storage.md describes backup and"
-                  + " recovery.");
+                  + " Zeppelin's home. Do not delete it. docs/backup.md describes backup and"
+                  + " restore.");
 
   public static final Setting<String> NOTES_STORAGE =
       COMMON
@@ -517,10 +517,10 @@ public final class Settings {
       NOTES
           .perServer("zeppelin.cluster.notes.copy.dir", Types.PATH.optional(), "notebook-copy")
           .text(
-              "Directory in which a server keeps a copy of all"
-                  + " notes as ordinary files, relative to zeppelin.cluster.dir. A Zeppelin"
+              "Directory in which a server keeps all"
+                  + " notes as plain files, relative to zeppelin.cluster.dir. A Zeppelin"
                   + " without this module can use it as its zeppelin.notebook.dir. If empty, there"
-                  + " is no copy. Zeppelin ignores an empty value in zeppelin-site.xml, so set"
+                  + " are none. Zeppelin ignores an empty value in zeppelin-site.xml, so set"
                   + " that with install.sh.");
 
   public static final Setting<Long> NOTES_FORMER_CHECK_MS =

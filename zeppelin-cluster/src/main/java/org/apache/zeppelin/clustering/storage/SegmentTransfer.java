@@ -172,7 +172,7 @@ final class SegmentTransfer {
         ? ""
         : "These servers use a shared storage, which this release does not support: "
             + String.join(", ", found)
-            + ". Stop all servers, and follow \"From a shared storage\" in docs/storage.md";
+            + ". Stop all servers, and follow \"From a shared storage\" in docs/upgrade.md";
   }
 
   /**

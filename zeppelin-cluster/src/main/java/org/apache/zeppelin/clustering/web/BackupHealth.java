@@ -10,7 +10,7 @@ import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 
 /**
- * Tells administrators about backups, the history, the plain copy and the Git mirror. Pure
+ * Tells administrators about backups, the history, the plain files and the Git mirror. Pure
  * functions.
  */
 final class BackupHealth {
@@ -88,7 +88,7 @@ final class BackupHealth {
   static Statement plainCopy(String server, String problem) {
     return Statement.of(
         Level.WARNING,
-        "The plain copy of the notes on " + server + " is not complete.",
+        "The plain files of the notes on " + server + " are not complete.",
         "Users do not notice this. The first error is " + problem + ".",
         "Check zeppelin.cluster.notes.copy.dir and the log of " + server + ".");
   }

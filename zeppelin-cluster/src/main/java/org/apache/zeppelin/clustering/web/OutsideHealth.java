@@ -81,8 +81,8 @@ final class OutsideHealth {
         "Disks were rolled back or cloned, so notes there can be newer. This cluster writes nothing"
             + " there. The last writer was "
             + other.name()
-            + ". After a rollback, revoked permissions and API tokens work again: see \"Disks that are"
-            + " rolled back or cloned\" in docs/storage.md.",
+            + ". After a rollback, revoked permissions and API tokens work again: see"
+            + " docs/clones.md.",
         changeSettings(place),
         "If only this cluster is to go on, run 'zeppelin-cluster take-over "
             + place.word()

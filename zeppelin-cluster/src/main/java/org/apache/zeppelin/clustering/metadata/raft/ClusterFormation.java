@@ -103,7 +103,7 @@ final class ClusterFormation implements AutoCloseable {
         + ". Start these servers. For a new cluster without them, remove them from "
         + setting
         + " on all servers. If disks were lost, see \"Lost disks\" in"
-        + " docs/storage.md. Last errors: "
+        + " docs/disasters.md. Last errors: "
         + silent.stream()
             .map(server -> server + " (" + client.lastError(server) + ")")
             .collect(Collectors.joining(", "));

@@ -109,7 +109,7 @@ final class IdentityGuard implements ServerInterceptor {
     }
     if (!admitted && !identity.equals(lastRefused.getAndSet(identity))) {
       LOG.warn(
-          "Messages of another cluster refused, see \"Two clusters\" in docs/storage.md"
+          "Messages of another cluster refused, see \"Two clusters\" in docs/disasters.md"
               + " identity={} own={}",
           identity,
           own.get());

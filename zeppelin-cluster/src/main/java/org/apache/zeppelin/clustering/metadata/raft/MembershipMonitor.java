@@ -172,7 +172,7 @@ final class MembershipMonitor {
           + " is a member without metadata: it is new, or its disk was emptied. It waits, without a"
           + " vote, until the leader sends the metadata. If there is no leader, start the servers"
           + " that are down. If these have lost the metadata, too, see \"Lost disks\" in"
-          + " docs/storage.md";
+          + " docs/disasters.md";
     }
     if (settings.get(Settings.MEMBERS_FILE).isPresent()) {
       return "Server "

@@ -101,7 +101,7 @@ final class PeerStatusClient {
             + ", here "
             + own.get()
             + "). The two exchange nothing. Decide which data to keep, and see \"Two clusters\" in"
-            + " docs/storage.md";
+            + " docs/disasters.md";
   }
 
   /**

@@ -40,7 +40,7 @@ public final class ImportMarker {
 
   /** Says what an administrator can do if the notes must not be used, as a clause. */
   public String remedy() {
-    return "restore a backup (docs/storage.md), or rename "
+    return "restore a backup (docs/backup.md), or rename "
         + file()
         + " to use the old notes anyway";
   }

@@ -112,7 +112,7 @@ public final class StorageChoice {
               + " the setting. To keep a copy in a directory that all servers mount, set "
               + Settings.NOTES_REMOTE_COPY
               + "=true. If the other servers share a storage, follow \"From a shared storage\" in"
-              + " docs/storage.md first.");
+              + " docs/upgrade.md first.");
     }
     // A running cluster only reports this, so that its upgrade needs no stop.
     if (!hasOwnData() && openChoice().isPresent()) {
@@ -135,7 +135,7 @@ public final class StorageChoice {
               + " 3. On each, run install.sh with --set "
               + Settings.NOTES_STORAGE
               + "=own, and keep the settings of the storage."
-              + " 4. Start all servers. See \"From a shared storage\" in docs/storage.md."
+              + " 4. Start all servers. See \"From a shared storage\" in docs/upgrade.md."
               + openChoice().map(choice -> " " + choice).orElse(""));
     }
   }
