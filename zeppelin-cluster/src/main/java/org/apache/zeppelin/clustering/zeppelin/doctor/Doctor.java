@@ -153,6 +153,7 @@ public final class Doctor {
       secret(settings);
       ConfinementCheck.check(settings, findings);
       new LoginFiles(Path.of(configuration.getShiroPath())).check(findings);
+      HadoopCheck.check(findings);
       new ApplicationCheck(configuration, findings).run();
       Pods.shortcomings(configuration, settings.config().get(Settings.PODS_OWNER))
           .forEach(findings::noteSentences);
