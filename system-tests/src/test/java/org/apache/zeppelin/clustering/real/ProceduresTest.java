@@ -35,7 +35,8 @@ public class ProceduresTest {
           "installation.md#packages", "only a part of a command; there is no package to test with",
           "installation.md#java", "a line of a file; ReleaseIT runs processes on another Java",
           "second-user.md#a-second-user", "HiddenSecretCases runs it, with its own paths",
-          "security.md#what-is-in-the-jar", "it downloads a database from the internet");
+          "security.md#what-is-in-the-jar", "it downloads a database from the internet",
+          "upgrade.md#in-kubernetes", "KubernetesIT runs it");
 
   private static List<Manual.Block> blocks() throws IOException {
     List<Manual.Block> blocks = new ArrayList<>();
