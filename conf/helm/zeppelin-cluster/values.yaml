@@ -36,6 +36,11 @@ service:
   port: 8080
   annotations: {}
 
+# Whether the chart's NetworkPolicy lets everybody reach the web port, and 12320 with the launcher.
+# With false, your own policies must open them. Empty: true, but in a namespace with other policies
+# the chart asks for a value.
+openWebPort: null
+
 # Each server's volume for metadata and notes. Kubernetes refuses to change it in an upgrade.
 # It needs at least 2Gi, because a server keeps 1 GiB free.
 storage:

@@ -220,7 +220,16 @@ public class KubernetesIT {
   public void otherReleaseHasItsRightsUpdatesOnlyWhenReadyAndLeavesADeadNode() throws Exception {
     String upgrade = "helm upgrade --install zeppelin " + CHART + " -n other --create-namespace";
     upgrade += " --set image=i,launcher.enabled=true,existingSecret=own,nodeSelector.is=missing";
+    node.type("kubectl create namespace other");
+    node.send(
+        "POST",
+        "/apis/networking.k8s.io/v1/namespaces/other/networkpolicies",
+        "{'metadata':{'name':'deny-all'},'spec':{'podSelector':{}}}");
+    assertHas(node.rig.attempt(upgrade).output, "deny-all", "set openWebPort=false");
+    upgrade += ",openWebPort=false";
     node.type(upgrade);
+    String policy = node.type("kubectl get networkpolicy zeppelin -n other -o jsonpath={.spec}");
+    assertTrue(policy, policy.contains("\"from\"") && !policy.contains("\"ports\""));
     String other = "/api/v1/namespaces/other";
     assertEquals(404, node.call("GET", other + "/secrets/zeppelin-members", "").statusCode());
     String launcher = " --as=system:serviceaccount:other:zeppelin";

@@ -368,6 +368,9 @@ public class PodsIT {
 
   /** No plugin of the rig enforces the policy, so this compares it with the real pods. */
   private static void assertPolicyFits(String driver, List<String> executors) throws Exception {
+    String command = node.type("kubectl get pod " + driver + " -o jsonpath={.spec.containers}");
+    JsonObject open = objects(node.policy("zeppelin"), "spec.ingress").get(1);
+    assertHas(command, "\"-p\",\"" + text(objects(open, "ports").get(1), "port") + "\"");
     JsonObject policy = node.policy("zeppelin-interpreters");
     assertHas(node.selected(policy, "spec.podSelector"), driver);
     List<JsonObject> rules = objects(policy, "spec.ingress");
