@@ -19,6 +19,10 @@ public final class Timer extends ScheduledThreadPoolExecutor {
 
   private final Pool.Lanes lanes;
 
+  public Timer(int threads) {
+    this(threads, Thread::new);
+  }
+
   public Timer(int threads, ThreadFactory factory) {
     super(threads, factory);
     this.lanes = new Pool.Lanes(threads);
