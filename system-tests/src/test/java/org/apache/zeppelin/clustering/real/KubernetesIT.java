@@ -483,13 +483,14 @@ public class KubernetesIT {
     node.awaitReady(servers);
     List<String> ids =
         IntStream.rangeClosed(1, servers).mapToObj(KubernetesIT::id).collect(Collectors.toList());
+    int voters = servers % 2 == 1 ? servers : servers - 1;
     node.await(
-        servers + " voters with all notes",
+        servers + " members with all notes",
         () -> ann.servers(1),
         all ->
             all.stream().map(s -> text(s, "id")).collect(Collectors.toList()).equals(ids)
                 && all.stream().allMatch(s -> text(s, "state").equals("ONLINE"))
-                && all.stream().allMatch(s -> text(s, "role").equals("voter"))
+                && all.stream().filter(s -> text(s, "role").equals("voter")).count() == voters
                 && all.stream().allMatch(s -> text(s, "notes.complete").equals("true")));
     ann.await("the Service of the users", KubernetesIT::served, pods -> pods == servers);
     for (int server = 1; server <= servers; server++) {
