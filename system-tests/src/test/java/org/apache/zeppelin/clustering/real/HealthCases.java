@@ -333,6 +333,8 @@ public class HealthCases {
 
   @Test
   public void lockOutListsSchedulesAndAnAdministratorEndsThem() throws Exception {
+    // Ends the logins of earlier cases.
+    ann.delete(1, "/cluster/logins/eve");
     RealCluster eve = cluster.as(3, "eve", "winter");
     String note = eve.note(2, "private", "%sample pid");
     List<String> only = List.of("eve");
