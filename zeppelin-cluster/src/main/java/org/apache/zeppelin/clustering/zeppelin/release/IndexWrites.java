@@ -3,13 +3,18 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
+import org.apache.lucene.document.TextField;
 import org.apache.lucene.index.ConcurrentMergeScheduler;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
@@ -38,6 +43,12 @@ public final class IndexWrites {
   private static final String INDEX = "org.apache.zeppelin.search.LuceneSearch";
   private static final String STRING = "java.lang.String";
   private static final String PARAGRAPH = "org.apache.zeppelin.notebook.Paragraph";
+
+  /** What a hit has of a huge text. Lucene's highlighter reads no further. */
+  private static final int SHOWN_CHARS = 50 * 1024;
+
+  /** Lets a search find words and phrases at the border of two parts. */
+  private static final int OVERLAP_CHARS = 1024;
 
   static final NamedMember ID = new NamedMember(PURPOSE, INDEX, "formatId", STRING, PARAGRAPH);
   static final NamedMember DOCUMENT =
@@ -72,8 +83,7 @@ public final class IndexWrites {
     try {
       String id = (String) ID.call(null, noteId, paragraph);
       Document document = (Document) DOCUMENT.call(index, id, noteName, paragraph);
-      dropHugeTexts(document);
-      ((IndexWriter) WRITER.read(index)).updateDocument(new Term("id", id), document);
+      write((IndexWriter) WRITER.read(index), id, document);
     } catch (InvocationTargetException e) {
       throw new IOException("Note " + noteId + " was not indexed", e.getCause());
     }
@@ -86,13 +96,28 @@ public final class IndexWrites {
     }
   }
 
-  /** Lucene copies a text several times, and closes the index if the heap runs out. */
-  private static void dropHugeTexts(Document document) {
+  /**
+   * Lucene holds all words of an entry in memory, and closes the index if the heap runs out. So a
+   * huge text gets further entries with the same id, one for each part. All store only its start.
+   */
+  private static void write(IndexWriter writer, String id, Document document) throws IOException {
+    int most = (int) Math.min(HeapRoom.OWN.maxCopiedBytes(), Integer.MAX_VALUE);
+    Map<String, String> huge = new HashMap<>();
     for (IndexableField field : document.getFields()) {
       String text = field.stringValue();
-      if (text != null && text.length() > HeapRoom.OWN.maxCopiedBytes()) {
-        // Zeppelin's search fails on a hit without the field.
-        ((Field) field).setStringValue("");
+      if (text != null && text.length() > most) {
+        huge.put(field.name(), text);
+        ((Field) field).setStringValue(text.substring(0, SHOWN_CHARS));
+      }
+    }
+    writer.updateDocument(new Term("id", id), document);
+    for (Map.Entry<String, String> field : huge.entrySet()) {
+      String text = field.getValue();
+      for (int from = 0, to = 0; to < text.length(); from = to - OVERLAP_CHARS) {
+        to = from + Math.min(most, text.length() - from);
+        List<IndexableField> entry = new ArrayList<>(document.getFields());
+        entry.add(new TextField(field.getKey(), text.substring(from, to), Field.Store.NO));
+        writer.addDocument(entry);
       }
     }
   }

@@ -3,14 +3,18 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.util.Date;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.store.FilterDirectory;
@@ -71,16 +75,30 @@ public class IndexWritesTest {
   }
 
   @Test
-  public void aHugeTextIsLeftOutAndItsTitleIsFound() throws Exception {
+  public void eachWordOfAHugeTextIsFoundUntilItIsReplaced() throws Exception {
     LuceneSearch index = new LuceneSearch(mock(ZeppelinConfiguration.class));
     IndexWrites writes = new IndexWrites(task -> {});
-    Paragraph huge = paragraph("okapi" + " ".repeat((int) HeapRoom.OWN.maxCopiedBytes()));
+    // The limit is within the second word.
+    String gap = " ".repeat((int) HeapRoom.OWN.maxCopiedBytes() - 8);
+    Paragraph huge = paragraph("okapi" + gap + "striped gnu" + gap + "tapir");
     when(huge.getTitle()).thenReturn("zebra");
     try {
       writes.update(index, "note", "name", huge);
       writes.commit();
-      assertEquals(0, index.query("okapi").size());
-      assertEquals(1, index.query("zebra").size());
+      for (String query : List.of("okapi", "\"striped gnu\"", "tapir", "zebra")) {
+        List<Map<String, String>> hits = index.query(query);
+        assertEquals(
+            query,
+            Set.of("note/paragraph/p"),
+            hits.stream().map(hit -> hit.get("id")).collect(Collectors.toSet()));
+        String shown = hits.get(0).get("text");
+        assertTrue(query, shown.startsWith("okapi") && shown.length() < gap.length());
+      }
+
+      writes.update(index, "note", "name", paragraph("okapi"));
+      writes.commit();
+      assertEquals(1, index.query("okapi").size());
+      assertEquals(List.of(), index.query("striped tapir zebra"));
     } finally {
       index.close();
     }
