@@ -23,8 +23,8 @@ import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
  */
 public final class CookieRealms {
 
-  private static final String KERBEROS = "org.apache.zeppelin.realm.kerberos.KerberosRealm";
-  private static final String KNOX = "org.apache.zeppelin.realm.jwt.KnoxJwtRealm";
+  static final String KERBEROS = "org.apache.zeppelin.realm.kerberos.KerberosRealm";
+  static final String KNOX = "org.apache.zeppelin.realm.jwt.KnoxJwtRealm";
 
   /** The realm for Kerberos gives its principals this name instead of its own. */
   private static final String KERBEROS_NAME = "org.apache.zeppelin.realm.kerberos.KerberosToken";

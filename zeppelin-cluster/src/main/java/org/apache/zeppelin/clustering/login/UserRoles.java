@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -32,8 +33,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gives the roles of users by their names, and limits the age of all cached roles. Where shiro.ini
- * names a directory server, REST calls and {@code roles[...]} use these roles too. Zeppelin would
- * ask the directory several times for each call, and take a failure for a lack of roles.
+ * names a directory server, or a realm with Hadoop's groups, REST calls and {@code roles[...]} use
+ * these roles too. Zeppelin would ask several times for each call, and take a failure for a lack of
+ * roles.
  *
  * <p>Thread safe.
  */
@@ -49,6 +51,7 @@ public final class UserRoles implements AutoCloseable {
   /** True on the threads of the cache, which ask the realms. */
   private final ThreadLocal<Boolean> lookingUp = ThreadLocal.withInitial(() -> false);
 
+  private final List<HadoopGroups> hadoop = new CopyOnWriteArrayList<>();
   private volatile boolean hasDirectory;
 
   /**
@@ -71,11 +74,18 @@ public final class UserRoles implements AutoCloseable {
             user -> {
               lookingUp.set(true);
               return operations.count(
-                  Operations.Kind.ROLES, user, () -> byName(lookup, user), Optional::of);
+                  Operations.Kind.ROLES, user, () -> checked(lookup, user), Optional::of);
             },
             Set.of(),
             maxAgeNanos,
             nanoTicker);
+  }
+
+  private Set<String> checked(Function<String, Set<String>> lookup, String user) {
+    Set<String> roles = byName(lookup, user);
+    // Either a failure has passed, or no group of the user is a role.
+    boolean repeats = roles.isEmpty() && hadoop.stream().anyMatch(groups -> groups.finds(user));
+    return repeats ? byName(lookup, user) : roles;
   }
 
   /** A realm that expects its own class of principal has its roles kept with the login. */
@@ -99,7 +109,12 @@ public final class UserRoles implements AutoCloseable {
     }
     AuthorizingSecurityManager manager = (AuthorizingSecurityManager) security;
     for (Realm realm : Objects.requireNonNullElse(manager.getRealms(), List.<Realm>of())) {
-      boolean directory = realm instanceof AbstractLdapRealm || realm instanceof DefaultLdapRealm;
+      Optional<HadoopGroups> groups = HadoopGroups.of(realm);
+      groups.ifPresent(hadoop::add);
+      boolean directory =
+          realm instanceof AbstractLdapRealm
+              || realm instanceof DefaultLdapRealm
+              || groups.isPresent();
       hasDirectory |= directory;
       if (realm instanceof AuthorizingRealm) {
         AuthorizingRealm authorizing = (AuthorizingRealm) realm;

@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Downloads jars that are not on the class path of the tests, once for a working tree. */
-final class Libraries {
+public final class Libraries {
 
   private static final Path DEV = Path.of("../dev").toAbsolutePath().normalize();
 
   private Libraries() {}
 
   /** Returns a folder with the library and its dependencies. */
-  static Path of(String group, String artifact, String version)
+  public static Path of(String group, String artifact, String version)
       throws IOException, InterruptedException {
     Path folder = DEV.resolve("library/target/" + artifact + "-" + version);
     return download(
