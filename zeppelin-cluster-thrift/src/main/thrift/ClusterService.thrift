@@ -70,7 +70,7 @@ struct RestCall {
   6: optional string contentType,
   7: optional string accept,
   8: required string release,
-  /** The id for the run of the note that this call starts and waits for. */
+  /** The id by which any owner finds the run or the job that this call starts and waits for. */
   40: optional string runId
 }
 

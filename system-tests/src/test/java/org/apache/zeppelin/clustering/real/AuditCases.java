@@ -275,9 +275,10 @@ public class AuditCases {
     String begun = "1 ann paragraph.run accepted POST notebook/run/N/P P N /long";
     assertLines(begun);
     cluster.script("kill", "1");
+    // With a majority, the call would wait for the next owner.
+    assertTrue(answer.get(1, TimeUnit.MINUTES).statusCode() >= 500);
     Files.writeString(dir.resolveSibling("log4j.properties"), zeppelinsLog4j());
     cluster.script("start", "1");
-    assertTrue(answer.get(1, TimeUnit.MINUTES).statusCode() >= 500);
     cluster.awaitOnline(2);
     assertLines(begun, "2 ann paragraph.run unknown POST notebook/run/N/P P N /long");
   }

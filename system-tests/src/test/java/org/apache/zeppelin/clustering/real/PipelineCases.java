@@ -5,15 +5,19 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.junit.After;
@@ -52,7 +56,7 @@ public class PipelineCases {
 
   @After
   public void endRun() throws Exception {
-    open("first2", "second2");
+    open("first2", "second2", "second3");
     cluster.call(1, "DELETE", drain, null);
     cluster.awaitOnline(3);
   }
@@ -113,9 +117,13 @@ public class PipelineCases {
   }
 
   private static String end(JsonObject paragraph) {
-    StringBuilder text = new StringBuilder(paragraph.get("status").getAsString());
-    if (paragraph.has("results")) {
-      for (JsonElement part : ResultMessages.output(paragraph.getAsJsonObject("results"))) {
+    return withOutput(paragraph.get("status"), paragraph.getAsJsonObject("results"));
+  }
+
+  private static String withOutput(JsonElement status, JsonObject result) {
+    StringBuilder text = new StringBuilder(status.getAsString());
+    if (result != null) {
+      for (JsonElement part : ResultMessages.output(result)) {
         text.append(' ').append(part.getAsJsonObject().get("data").getAsString().strip());
       }
     }
@@ -198,6 +206,50 @@ public class PipelineCases {
     JsonObject first = cluster.paragraphOf(2, note, ids.get(0));
     assertEquals(started, first.get("dateStarted"));
     assertEquals("{}", values(first));
+  }
+
+  @Test
+  public void callsThatWaitGetTheirResultsFromTheNextOwner() throws Exception {
+    cluster.lead(3);
+    Future<String> forwarded = awaited(2, ids.get(0), "2");
+    Future<String> atOwner = awaited(1, ids.get(1), "3");
+    cluster.put(2, path(ids.get(0)) + "/config", Map.of("saved", true));
+    cluster.script("pause", "1");
+    try {
+      // A read waits for the next owner.
+      cluster.get(2, "/notebook/" + note);
+      open("first2", "second3");
+      cluster.awaitStatus(2, note, ids.get(1), "FINISHED");
+      // The second caller asks when its paragraph shows another result.
+      cluster.post(2, "/notebook/run/" + note + "/" + ids.get(1), day("1"));
+    } finally {
+      cluster.script("resume", "1");
+    }
+    assertEquals(
+        List.of("SUCCESS day 2", "SUCCESS day 3"),
+        List.of(forwarded.get(1, TimeUnit.MINUTES), atOwner.get(1, TimeUnit.MINUTES)));
+  }
+
+  /** Returns when the paragraph has the job of a call that waits for it. */
+  private Future<String> awaited(int server, String paragraphId, String day) throws Exception {
+    String run = "/notebook/run/" + note + "/" + paragraphId;
+    FutureTask<String> call =
+        new FutureTask<>(
+            () -> {
+              HttpResponse<String> answer = cluster.call(server, "POST", run, day(day));
+              if (answer.statusCode() != 200) {
+                return answer.statusCode() + " " + answer.body();
+              }
+              JsonObject result =
+                  new Gson().fromJson(answer.body(), JsonObject.class).getAsJsonObject("body");
+              return withOutput(result.get("code"), result);
+            });
+    new Thread(call).start();
+    cluster.await(
+        "the job",
+        () -> cluster.paragraphOf(2, note, paragraphId).get("status").getAsString(),
+        status -> !status.equals("FINISHED"));
+    return call;
   }
 
   private static String values(JsonObject paragraph) {

@@ -80,6 +80,15 @@ public interface ClusterRest {
    */
   Answer saveChanges();
 
+  /**
+   * Waits for the paragraph of a call that has failed with a status of 500 or more, because the
+   * next owner of the note may continue it.
+   *
+   * @return the answer to send instead; null if the call waits for no paragraph, or the owner
+   *     cannot give its result
+   */
+  Answer awaitResult();
+
   /** Returns the HTTP status to send for an answer with this status, whoever has created it. */
   int sentStatus(int status);
 

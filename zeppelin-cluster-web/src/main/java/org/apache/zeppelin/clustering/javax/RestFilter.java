@@ -318,11 +318,11 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       return;
     }
     boolean succeeded = response.getStatusInfo().getFamily() == Response.Status.Family.SUCCESSFUL;
-    ClusterRest.Answer unsaved = succeeded ? cluster.rest().saveChanges() : null;
-    if (unsaved != null) {
-      response.setStatus(unsaved.status());
-      response.setEntity(unsaved.json());
-      response.getHeaders().putSingle(HttpHeaders.CONTENT_TYPE, unsaved.contentType());
+    if (succeeded) {
+      replace(response, cluster.rest().saveChanges());
+    }
+    if (response.getStatusInfo().getFamily() == Response.Status.Family.SERVER_ERROR) {
+      replace(response, cluster.rest().awaitResult());
     }
     if (NO_REASON.equals(response.getEntity()) && request.getProperty(REASON) != null) {
       response.setEntity(
@@ -354,6 +354,17 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     }
     RestDispatcher.takeText(request, response);
     writeInParts(response);
+  }
+
+  /**
+   * @param answer null to leave the response as it is
+   */
+  private static void replace(ContainerResponseContext response, ClusterRest.Answer answer) {
+    if (answer != null) {
+      response.setStatus(answer.status());
+      response.setEntity(answer.json());
+      response.getHeaders().putSingle(HttpHeaders.CONTENT_TYPE, answer.contentType());
+    }
   }
 
   /** Jersey would copy the whole text into an array, with two bytes for each character. */

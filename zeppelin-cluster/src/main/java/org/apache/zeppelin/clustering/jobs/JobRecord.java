@@ -35,6 +35,9 @@ public final class JobRecord {
   /** Equal for the jobs of one {@code z.run} of several paragraphs; null for any other. */
   private volatile String call;
 
+  /** The id of the REST call that waits for the result; null if none does. */
+  private volatile String awaitedBy;
+
   private volatile long epoch;
   private volatile boolean takesIds;
   private volatile boolean cancelled;
@@ -59,6 +62,7 @@ public final class JobRecord {
     JobRecord copy = new JobRecord(id, paragraphId, user, personal, code);
     copy.describe(kind, group, session, permitted);
     copy.call = call;
+    copy.awaitedBy = awaitedBy;
     copy.epoch = epoch;
     copy.takesIds = takesIds;
     copy.cancelled = cancelled;
@@ -80,6 +84,16 @@ public final class JobRecord {
 
   boolean isOfCall(JobRecord other) {
     return call != null && call.equals(other.call);
+  }
+
+  /** Call this before the job is added to a list. */
+  public void awaitedBy(String callId) {
+    awaitedBy = callId;
+  }
+
+  /** The id by which a REST call finds the job at any owner of the note. */
+  public Optional<String> awaitedBy() {
+    return Optional.ofNullable(awaitedBy);
   }
 
   public String paragraphId() {

@@ -145,13 +145,12 @@ public final class NoteRequests {
 
   /** Returns whether the call waits for the result of one paragraph, outside a client session. */
   public static boolean awaitsParagraph(String method, String path) {
-    String[] parts = parts(path);
-    boolean runs =
-        method.equals("POST")
-            && parts.length == 4
-            && parts[0].equals(NOTEBOOK)
-            && parts[1].equals("run");
-    return runs && sessionId(path).isEmpty();
+    return awaitsJob(method, path) && sessionId(path).isEmpty();
+  }
+
+  /** Returns whether the call starts one paragraph, and answers with its result. */
+  public static boolean awaitsJob(String method, String path) {
+    return startsParagraph(method, path) && parts(path)[1].equals("run");
   }
 
   /** Returns whether the call starts one paragraph. */

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import java.io.IOException;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.drain.Draining;
+import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.NoteReport;
 import org.apache.zeppelin.clustering.notes.forwarding.BackupSaves;
@@ -56,6 +58,7 @@ final class ClusterMember implements MemberNotes.Later {
   private final MemberNotes notes;
   private final MemberInterpreters interpreters;
   private final MemberTree tree;
+  private final Jobs paragraphJobs;
   private final ZeppelinRuns noteRuns;
   private final Recovery recovery;
   private final Broadcasts broadcasts;
@@ -96,7 +99,7 @@ final class ClusterMember implements MemberNotes.Later {
     IdleNotices idleNotices = new IdleNotices(interpreters.idle().records(), pages.subscriptions);
     ParagraphSends sends =
         new ParagraphSends(interpreters.paragraph, interpreters.processes()::prepare);
-    Jobs paragraphJobs = make.paragraphJobs(notes, interpreters, sends);
+    paragraphJobs = make.paragraphJobs(notes, interpreters, sends);
     noteRuns =
         make.noteRuns(
             new MemberRuns(
@@ -313,6 +316,11 @@ final class ClusterMember implements MemberNotes.Later {
 
   ZeppelinRuns noteRuns() {
     return noteRuns;
+  }
+
+  /** Answers a REST call whose job this server has continued. */
+  ClusterRest.Answer result(String noteId, String callId) throws IOException {
+    return paragraphJobs.results().answer(noteRuns.note(noteId), callId);
   }
 
   /** The runs of whole notes in the cluster. */

@@ -238,7 +238,8 @@ final class Gateways implements AutoCloseable {
             user -> logins().requireRoles(user),
             () -> services.unready().isEmpty(),
             noteId -> joined.await().exports().body(noteId),
-            rename -> joined.await().renamedUsers().apply(rename));
+            rename -> joined.await().renamedUsers().apply(rename),
+            (noteId, callId) -> joined.await().result(noteId, callId));
     this.logins =
         parts.add(
             new LoginGateway(services, rest::configuredRoles, this::detached), LoginGateway::close);

@@ -151,6 +151,7 @@ public class NoteRequestsTest {
     for (String path :
         new String[] {"notebook/job/N/P", "notebook/run/N", "notebook/run/N/P?sessionId=s"}) {
       assertFalse(path, NoteRequests.awaitsParagraph("POST", path));
+      assertEquals(path, path.contains("sessionId"), NoteRequests.awaitsJob("POST", path));
     }
   }
 

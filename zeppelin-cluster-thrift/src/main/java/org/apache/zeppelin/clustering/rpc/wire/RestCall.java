@@ -53,7 +53,7 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
     ACCEPT((short)7, "accept"),
     RELEASE((short)8, "release"),
     /**
-     * The id for the run of the note that this call starts and waits for.
+     * The id by which any owner finds the run or the job that this call starts and waits for.
      */
     RUN_ID((short)40, "runId");
 
@@ -451,7 +451,7 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
   }
 
   /**
-   * The id for the run of the note that this call starts and waits for.
+   * The id by which any owner finds the run or the job that this call starts and waits for.
    */
   @org.apache.thrift.annotation.Nullable
   public java.lang.String getRunId() {
@@ -459,7 +459,7 @@ public class RestCall implements org.apache.thrift.TBase<RestCall, RestCall._Fie
   }
 
   /**
-   * The id for the run of the note that this call starts and waits for.
+   * The id by which any owner finds the run or the job that this call starts and waits for.
    */
   public RestCall setRunId(@org.apache.thrift.annotation.Nullable java.lang.String runId) {
     this.runId = runId;

@@ -65,6 +65,7 @@ public final class RequestContext {
   private Optional<Runnable> edit = Optional.empty();
 
   private Optional<Start> start = Optional.empty();
+  private Optional<String> callId = Optional.empty();
   private AfterSave afterSave = AfterSave.UNKNOWN;
   private Optional<RefusalException> refusal = Optional.empty();
 
@@ -146,6 +147,15 @@ public final class RequestContext {
 
   public Optional<Start> start() {
     return start;
+  }
+
+  /** Names a REST call that waits for what it starts. */
+  public void callId(String id) {
+    callId = Optional.of(id);
+  }
+
+  public Optional<String> callId() {
+    return callId;
   }
 
   void endAnnouncement() {

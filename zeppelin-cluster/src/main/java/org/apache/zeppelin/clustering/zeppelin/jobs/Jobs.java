@@ -89,6 +89,7 @@ public final class Jobs {
   private final JobServer server;
   final JobQueues queues;
   final CurrentParagraph current;
+  private final AwaitedResults results;
   private final String sender = UUID.randomUUID().toString();
   private final AtomicLong count = new AtomicLong();
 
@@ -147,6 +148,11 @@ public final class Jobs {
     this.server = server;
     this.queues = queues;
     this.current = current;
+    this.results = new AwaitedResults(server);
+  }
+
+  public AwaitedResults results() {
+    return results;
   }
 
   public JobServer server() {
@@ -211,8 +217,9 @@ public final class Jobs {
               note.isPersonalizedMode() ? shared.getUserParagraph(user.getUser()) : shared;
           Code code = codeOf(shown, text).withValues(values);
           confirm(shared, code, user);
-          return saved(
-              new ParagraphJob(this, describe(shown, code, user, session, true), shown, user));
+          JobLife life = describe(shown, code, user, session, true);
+          context.callId().ifPresent(life.record()::awaitedBy);
+          return saved(new ParagraphJob(this, life, shown, user));
         };
     context.starts(request);
     return () -> request.executed(context);
@@ -486,6 +493,7 @@ public final class Jobs {
       if (shown == null) {
         list.remove(life);
       } else {
+        life.record().awaitedBy().ifPresent(callId -> results.expect(list, callId));
         resumed.add(new ParagraphJob(this, life, shown, userOf(life.record())));
       }
     }

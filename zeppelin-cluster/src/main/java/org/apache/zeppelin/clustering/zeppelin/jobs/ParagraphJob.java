@@ -43,6 +43,8 @@ import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.user.AuthenticationInfo;
+import org.eclipse.jetty.http.BadMessageException;
+import org.eclipse.jetty.http.HttpStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,6 +79,7 @@ public final class ParagraphJob extends JobRunner {
 
   private final JobServer server;
   private final CurrentParagraph current;
+  private final AwaitedResults results;
   private final Paragraph shown;
   private final Note note;
   private final AuthenticationInfo user;
@@ -110,13 +113,17 @@ public final class ParagraphJob extends JobRunner {
   /** True if the job was cancelled while the paragraph had another, whose result it keeps. */
   private volatile boolean withdrawn;
 
-  /** True if the failure here is not the outcome, because the next owner continues the job. */
+  /** The result for a REST call that waits; null if the job has none. */
+  private volatile InterpreterResult lastResult;
+
+  /** True if the end here is not the outcome, because the next owner continues the job. */
   private volatile boolean left;
 
   ParagraphJob(Jobs jobs, JobLife life, Paragraph shown, AuthenticationInfo user) {
     super(jobs.queues, jobs.listOf(shown.getNote()), life, shown.getNote().getId());
     this.server = jobs.server();
     this.current = jobs.current;
+    this.results = jobs.results();
     this.shown = shown;
     this.note = shown.getNote();
     this.user = user;
@@ -514,6 +521,7 @@ public final class ParagraphJob extends JobRunner {
       return;
     }
     InterpreterResult last = resultOf(outcome);
+    lastResult = last;
     if (SharedParagraphs.is(shown) && record().user() != null) {
       // All readers of the note get the shared paragraph.
       Paragraph own = shown.getUserParagraph(record().user());
@@ -580,10 +588,12 @@ public final class ParagraphJob extends JobRunner {
       }
     } finally {
       if (!list().isSaved()) {
-        left =
-            (outcome != Outcome.FINISHED || !life().wasSent())
-                && (isLost() || !server.owns(noteId()));
+        boolean succeeded = outcome == Outcome.FINISHED && life().wasSent();
+        left = isLost() || (!succeeded && !server.owns(noteId()));
         server.changed(note);
+      }
+      if (!withdrawn) {
+        record().awaitedBy().ifPresent(callId -> results.ended(list(), callId, lastResult));
       }
     }
   }
@@ -603,7 +613,8 @@ public final class ParagraphJob extends JobRunner {
       throw new IOException("The run was cancelled before it began");
     }
     if (left || life().outcome().isEmpty()) {
-      throw new IOException(Jobs.LEFT);
+      // Zeppelin 0.10 makes no answer of an IOException, so no filter could ask the next owner.
+      throw new BadMessageException(HttpStatus.INTERNAL_SERVER_ERROR_500, Jobs.LEFT);
     }
   }
 

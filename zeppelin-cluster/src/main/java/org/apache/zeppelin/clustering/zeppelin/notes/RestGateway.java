@@ -36,6 +36,7 @@ import org.apache.zeppelin.clustering.web.RequestBodies;
 import org.apache.zeppelin.clustering.web.RestAnswers;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.config.CronExpressions;
+import org.apache.zeppelin.clustering.zeppelin.jobs.AwaitedResults;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,8 +67,11 @@ public final class RestGateway implements ClusterRest {
   private final BooleanSupplier ready;
   private final Exports exports;
   private final Renames renames;
+  private final Results results;
   private final ThreadLocal<Caller> caller = new ThreadLocal<>();
-  private final ThreadLocal<String> awaitedRun = new ThreadLocal<>();
+
+  /** The call of this thread, if it is forwarded or waits for a paragraph. */
+  private final ThreadLocal<RestCall> current = new ThreadLocal<>();
 
   /** Ends the calling thread's read of a note that has no owner. */
   private final ThreadLocal<Runnable> unownedRead = new ThreadLocal<>();
@@ -77,6 +81,11 @@ public final class RestGateway implements ClusterRest {
   /** Changes the name of a user in a note that this server owns. */
   public interface Renames {
     void apply(NoteRename rename) throws IOException;
+  }
+
+  /** See {@link AwaitedResults#answer}. */
+  public interface Results {
+    Answer answer(String noteId, String callId) throws IOException;
   }
 
   /** Exports the notes that Zeppelin cannot export. */
@@ -108,7 +117,9 @@ public final class RestGateway implements ClusterRest {
       Function<String, Set<String>> roles,
       BooleanSupplier ready,
       Exports exports,
-      Renames renames) {
+      Renames renames,
+      Results results) {
+    this.results = results;
     this.renames = renames;
     this.exports = exports;
     this.ready = ready;
@@ -129,9 +140,9 @@ public final class RestGateway implements ClusterRest {
     return caller.get();
   }
 
-  /** The id for the run of a note that the forwarded call of this thread starts and waits for. */
+  /** The id by which the call of this thread finds its run or its job at any owner. */
   public Optional<String> awaitedRun() {
-    return Optional.ofNullable(awaitedRun.get());
+    return Optional.ofNullable(current.get()).map(RestCall::getRunId);
   }
 
   /** The user's roles in this server's Shiro configuration; empty while the REST service starts. */
@@ -185,6 +196,28 @@ public final class RestGateway implements ClusterRest {
     }
   }
 
+  /** Asks by a GET with the id of the call, which starts nothing and can go to each next owner. */
+  @Override
+  public Answer awaitResult() {
+    RestCall failed = current.get();
+    if (failed == null || caller.get() != null) {
+      return null;
+    }
+    RestCall question = failed.deepCopy().setMethod("GET").setBody(new byte[0]);
+    try {
+      Answer answer;
+      do {
+        // The failed call still holds its job and its note.
+        handled();
+        answer = answer(notes.get().requests().forward(question).orElseGet(() -> handle(question)));
+      } while (answer.status() == AwaitedResults.NOT_YET);
+      return answer.status() == 200 ? whole(answer) : null;
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Result of a paragraph not fetched path={}: {}", failed.getPath(), e.toString());
+      return null;
+    }
+  }
+
   /**
    * Load balancers take a server out if it answers with status 503, and repeat the request on the
    * next one. A request that fails on all servers would take all of them out.
@@ -196,6 +229,7 @@ public final class RestGateway implements ClusterRest {
 
   @Override
   public void handled() {
+    current.remove();
     endUnownedRead();
     contexts.get().ifPresent(RequestContexts::end);
     handled.run();
@@ -222,15 +256,18 @@ public final class RestGateway implements ClusterRest {
   public Answer ask(Call call) {
     try {
       Answer elsewhere = forward(call);
-      Answer answer = elsewhere == null ? answer(handle(wire("", call))) : elsewhere;
-      return answer.parts() == null
-          ? answer
-          : new Answer(answer.status(), answer.contentType(), answer.parts().whole());
+      return whole(elsewhere == null ? answer(handle(wire("", call))) : elsewhere);
     } catch (IOException e) {
       return unavailable(e);
     } finally {
       handled();
     }
+  }
+
+  private static Answer whole(Answer answer) throws IOException {
+    return answer.parts() == null
+        ? answer
+        : new Answer(answer.status(), answer.contentType(), answer.parts().whole());
   }
 
   @Override
@@ -296,6 +333,10 @@ public final class RestGateway implements ClusterRest {
         rights.requireVersion(noteId.get(), version.get(), requester.names());
       }
       request.admit(requester);
+      if (awaitedRun().isPresent() && call.method().equals("GET")) {
+        return results.answer(noteId.get(), awaitedRun().get());
+      }
+      awaitedRun().ifPresent(request::callId);
       if (NoteRequests.exports(call.method(), call.path())) {
         // The stored text can be newer than the permissions of the first check.
         return exports
@@ -381,6 +422,9 @@ public final class RestGateway implements ClusterRest {
         return null;
       }
       RestCall sent = wire(noteId.get(), call);
+      if (NoteRequests.awaitsJob(call.method(), call.path())) {
+        current.set(sent.setRunId(Run.newId()));
+      }
       return NoteRequests.awaitsRun(call.method(), call.path())
           ? runToEnd(sent.setRunId(Run.newId()))
           : toOwner(sent);
@@ -497,7 +541,7 @@ public final class RestGateway implements ClusterRest {
       return new RestAnswer(failure.status(), ByteBuffer.wrap(failure.body()))
           .setContentType(failure.contentType());
     }
-    awaitedRun.set(call.getRunId());
+    current.set(call);
     try {
       Answer answer =
           present.dispatch(
@@ -516,7 +560,7 @@ public final class RestGateway implements ClusterRest {
       throw new UncheckedIOException(e);
     } finally {
       caller.remove();
-      awaitedRun.remove();
+      current.remove();
     }
   }
 

@@ -488,8 +488,69 @@ public class JobsTest {
     Future<Void> call = call("ann", "code", () -> null);
     when(server.keeps(any())).thenReturn(false);
     ahead.answer(Answer.SUCCESS);
-    assertEquals(Jobs.LEFT, failureOf(call));
+    assertEquals("500: " + Jobs.LEFT, failureOf(call));
     assertEquals(List.of(), executed);
+  }
+
+  @Test
+  public void aFormerOwnerTellsItsCallerNoSuccessThatItCannotSave() throws Throwable {
+    doAnswer(
+            call -> {
+              jobs.current().orElseThrow().send();
+              when(server.keeps(any())).thenReturn(false);
+              return new InterpreterResult(InterpreterResult.Code.SUCCESS);
+            })
+        .when(interpreter)
+        .interpret(any(), any());
+    Future<Void> call = call("ann", "code", () -> null);
+    ahead.answer(Answer.SUCCESS);
+    assertEquals("500: " + Jobs.LEFT, failureOf(call));
+  }
+
+  /** The caller of the job has the text of the paragraph as its id. */
+  private void startForCall(String text) throws IOException {
+    RequestContext request = contexts.begin();
+    request.callId(text);
+    Closeable end = jobs.requests(request, "p", text, null, null, new AuthenticationInfo("ann"));
+    request.saveBegins(new ZeppelinNote(note)).run();
+    jobs.execute(request, note.getParagraph("p"), null, false);
+    end.close();
+    contexts.end();
+  }
+
+  @Test
+  public void theNextOwnerGivesEachCallTheSavedResultOfItsOwnJob() throws Exception {
+    InterpreterResult.Code error = InterpreterResult.Code.ERROR;
+    doAnswer(call -> new InterpreterResult(error, call.<String>getArgument(0)))
+        .when(interpreter)
+        .interpret(any(), any());
+    startForCall("first");
+    startForCall("second");
+    changeOwner();
+    AwaitedResults results = jobs.results();
+    assertEquals(AwaitedResults.NOT_YET, results.answer(note, "second").status());
+    runAll();
+
+    for (String call : List.of("first", "second")) {
+      assertEquals(
+          "{'status':'OK','body':{'code':'ERROR','msg':[{'type':'TEXT','data':'" + call + "'}]}}",
+          results.answer(note, call).json().replace('"', '\''));
+    }
+    assertThrows(IOException.class, () -> results.answer(note, "never saved"));
+    doThrow(new IOException("disk full")).when(server).save(note);
+    assertThrows(IOException.class, () -> results.answer(note, "first"));
+    when(server.keeps(any())).thenReturn(false);
+    assertEquals(AwaitedResults.NOT_YET, results.answer(note, "first").status());
+  }
+
+  @Test
+  public void aCallWhoseJobIsWithdrawnDoesNotWaitForEver() throws Exception {
+    start("ann", "p", "stream", null);
+    startForCall("second");
+    changeOwner();
+    queues.cancel(jobs.listOf(note), Jobs.of(note.getParagraph("p")).subList(1, 2));
+    runAll();
+    assertThrows(IOException.class, () -> jobs.results().answer(note, "second"));
   }
 
   /** This server may own the note again, after another one has changed it. */
