@@ -235,7 +235,8 @@ public class PodsIT {
 
     node.send("DELETE", CORE + "/pods/" + text(awaitPod("evicted"), "metadata.name"), "");
 
-    assertHas(awaitError(running), "The pod was deleted");
+    // The process gets SIGTERM, and reports its end while the pod still exists.
+    assertHas(awaitError(running), "it exited or was killed", "evicted-sharedprocess");
     awaitNothingOf("evicted");
   }
 

@@ -72,8 +72,7 @@ public final class LossDiagnosis {
                   "the interpreter process has ended. Its log file is on host " + process.host());
         }
         Optional<Row<ProcessEntry>> entry = ProcessCommands.entry(metadata.local(), process.ref());
-        boolean alive =
-            entry.isPresent() && finder.verify(entry.get()) == ProcessFinder.Verdict.ALIVE;
+        boolean alive = entry.filter(finder::isAliveNow).isPresent();
         Optional<ProcessEntry> stopping =
             entry.map(Row::value).filter(p -> p.getState() == ProcessState.STOPPING);
         if (stopping.isPresent() && end - nanoTicker.getAsLong() <= 0) {

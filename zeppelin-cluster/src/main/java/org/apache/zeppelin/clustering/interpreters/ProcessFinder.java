@@ -28,6 +28,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
@@ -308,6 +309,15 @@ final class ProcessFinder {
             + startTimeoutMillis
             + " ms: "
             + lastObstacle);
+  }
+
+  /**
+   * Stricter than {@link #verify}. The manager notices the end of a process without a pid only at a
+   * later probe, and Kubernetes reports it seconds late.
+   */
+  boolean isAliveNow(Row<ProcessEntry> entry) {
+    return verify(entry) == Verdict.ALIVE
+        && (entry.value().getPid() != 0 || local.probe(entry.value()) == Probe.Outcome.ANSWERS);
   }
 
   /** Checks with the manager whether the process of an entry still runs. */
