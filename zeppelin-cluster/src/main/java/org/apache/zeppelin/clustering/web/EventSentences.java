@@ -149,7 +149,7 @@ final class EventSentences {
               + what
               + " instead of "
               + names.apply(before.get().getManager())
-              + ". The process goes on.");
+              + ".");
     }
   }
 

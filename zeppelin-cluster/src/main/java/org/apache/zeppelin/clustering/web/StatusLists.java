@@ -172,7 +172,7 @@ final class StatusLists {
       ADDRESSES.forEach(json::remove);
     }
     json.addProperty("user", process.getUserName());
-    if (viewer.isLoggedIn()) {
+    if (viewer.isLoggedIn() && process.isSetHost()) {
       json.addProperty("confined", process.isConfined());
     }
     json.addProperty("runs", runs(process.getInterpreterGroupId()));

@@ -104,7 +104,7 @@ public class TimelineTest {
     assertEquals(
         List.of(
             "spark of ann started on host1.",
-            "host2 now manages spark of ann instead of host1. The process goes on.",
+            "host2 now manages spark of ann instead of host1.",
             "spark of ann on host2 ended."),
         texts(0));
   }

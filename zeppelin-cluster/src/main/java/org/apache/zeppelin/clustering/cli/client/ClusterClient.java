@@ -125,8 +125,8 @@ public final class ClusterClient {
     }
     if (unavailable != null) {
       Json frame = frame(unavailable.body());
-      if (path.equals("status") && !frame.get("status").isAbsent()) {
-        // The status itself needs no majority, but the login does.
+      if (!frame.get("status").isAbsent()) {
+        // The status needs no majority, but a login does.
         String reason = frame.get("message").text().replaceFirst("\\.$", "");
         throw new CommandException(ExitStatus.PROBLEM, reason + ". " + ON_A_SERVER);
       }

@@ -128,7 +128,7 @@ final class PeerChecks {
 
   private void report(Probe.Outcome outcome, String port) {
     if (outcome == Probe.Outcome.SILENT) {
-      findings.problem(port + " does not answer", FIREWALL);
+      findings.problem(port + " does not answer", "Check that its machine runs. " + FIREWALL);
     } else if (outcome == Probe.Outcome.REFUSED) {
       findings.problem(
           port + " refuses connections, although another port of this server accepts them",
