@@ -233,10 +233,13 @@ public class PodsIT {
     start(1, "evicted", Map.of(), "echo started").awaitEnd("FINISHED");
     StartedParagraph running = startAndAwait(1, "evicted", "wait /never");
 
-    node.send("DELETE", CORE + "/pods/" + text(awaitPod("evicted"), "metadata.name"), "");
+    String pod = text(awaitPod("evicted"), "metadata.name");
+    // Otherwise the interpreter handles SIGTERM, and answers with an error of its own.
+    node.type("kubectl exec " + pod + " -- pkill -STOP java");
 
-    // The process gets SIGTERM, and reports its end while the pod still exists.
-    assertHas(awaitError(running), "it exited or was killed", "evicted-sharedprocess");
+    node.send("DELETE", CORE + "/pods/" + pod + "?gracePeriodSeconds=0", "");
+
+    assertHas(awaitError(running), "The pod was deleted");
     awaitNothingOf("evicted");
   }
 

@@ -527,13 +527,12 @@ public final class ProcessLife<P> {
       return false;
     }
     cause = why;
-    reason = endsByItself() ? StopCause.EXITED.reason(machine()) : why.reason(detail);
+    reason =
+        exiting && why == StopCause.RESTART
+            ? StopCause.EXITED.reason(machine())
+            : why.reason(detail);
     enter(Phase.STOPPING);
     return true;
-  }
-
-  private boolean endsByItself() {
-    return exiting && cause == StopCause.RESTART;
   }
 
   private void release() {
@@ -659,7 +658,7 @@ public final class ProcessLife<P> {
 
   private void announce(ProcessEntry value) {
     value.setState(ProcessState.STOPPING);
-    if (cause.runs == StopCause.Runs.FAIL_WITH_REASON || endsByItself()) {
+    if (cause.runs == StopCause.Runs.FAIL_WITH_REASON) {
       value.setLost(reason);
     }
   }
