@@ -75,8 +75,7 @@ public final class AwaitedResults {
     JobList list = StoredJobs.of(note).orElseThrow(() -> unknown);
     // A job leaves the list after its result is here.
     boolean open =
-        list.all().stream()
-            .anyMatch(job -> job.record().awaitedBy().equals(Optional.of(callId)));
+        list.all().stream().anyMatch(job -> job.record().awaitedBy().equals(Optional.of(callId)));
     if (open) {
       expect(list, callId);
     }

@@ -67,7 +67,9 @@ public class ClusterClientTest {
     second.on("GET notes", "[1]");
     assertEquals("[1]", client(Login.none(), first, second).get("notes").body().toString());
     String message = fails(ExitStatus.PROBLEM, () -> client(Login.none(), first).get("notes"));
-    assertEquals("No majority. On a server, run 'zeppelin-cluster status --local ZEPPELIN_HOME' as Zeppelin's user", message);
+    assertEquals(
+        "No majority. On a server, run 'zeppelin-cluster status --local ZEPPELIN_HOME' as Zeppelin's user",
+        message);
   }
 
   @Test
