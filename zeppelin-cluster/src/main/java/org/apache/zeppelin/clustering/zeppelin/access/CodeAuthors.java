@@ -153,6 +153,17 @@ public final class CodeAuthors {
     }
   }
 
+  /**
+   * Returns the marks after a {@link #compare}; null if there are none. If the result differs
+   * before and after a conversion to JSON, that text can have a change without its mark.
+   */
+  public static Object marks(Note note) {
+    synchronized (WATCHES) {
+      compare(note);
+      return note.getInfo().get(KEY);
+    }
+  }
+
   /** Marks the values that the job of an unnamed user has given to forms of the note. */
   public static void setValues(Note note, Set<String> forms, String user) {
     setValues(note, NOTE, forms, user);

@@ -34,6 +34,7 @@ import org.apache.zeppelin.clustering.storage.NoteVersions;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.Stamp;
 import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
+import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
 import org.apache.zeppelin.clustering.zeppelin.access.VisibleVersions;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
@@ -361,7 +362,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     if (note.isRemoved()) {
       throw new IOException("the note was removed, or loaded again from the storage");
     }
-    return NoteBytes.of(note, UTF_8);
+    return NoteBytes.of(note, UTF_8, () -> CodeAuthors.marks(note));
   }
 
   @Override

@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterHooks;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -62,27 +64,46 @@ public final class NoteBytes {
    * StoredJobs}.
    */
   public static byte[] of(Note note, Charset charset) throws IOException {
-    return of(note, charset, ClusterHooks.cluster());
+    return of(note, charset, () -> null);
+  }
+
+  /**
+   * As {@link #of(Note, Charset)}, for a note that requests can change meanwhile.
+   *
+   * @param marks what the text must agree with; the conversion is repeated if this changes
+   */
+  public static byte[] of(Note note, Charset charset, Supplier<?> marks) throws IOException {
+    return of(note, charset, marks, ClusterHooks.cluster());
   }
 
   /**
    * @param cluster null if there is none
    */
-  static byte[] of(Note note, Charset charset, Cluster cluster) throws IOException {
-    Optional<Gson> gson = gson(note);
-    if (gson.isEmpty()) {
-      return note.toJson().getBytes(charset);
-    }
+  static byte[] of(Note note, Charset charset, Supplier<?> marks, Cluster cluster)
+      throws IOException {
     List<byte[]> pieces;
     // As the hook in Note.toJson: no page may be halfway through a change.
     Runnable end = cluster == null ? () -> {} : cluster.notes().serializes(note);
     try {
-      Optional<JsonElement> extended = StoredJobs.stored(note, gson.get());
-      pieces = pieces(gson.get(), extended.isPresent() ? extended.get() : note, charset);
+      // This ends: pages are excluded, and a request that has changed the note waits for its save.
+      Object before;
+      do {
+        before = marks.get();
+        pieces = pieces(note, charset);
+      } while (!Objects.equals(before, marks.get()));
     } finally {
       end.run();
     }
     return Bytes.concat(pieces.toArray(new byte[0][]));
+  }
+
+  private static List<byte[]> pieces(Note note, Charset charset) throws IOException {
+    Optional<Gson> gson = gson(note);
+    if (gson.isEmpty()) {
+      return List.of(note.toJson().getBytes(charset));
+    }
+    Optional<JsonElement> extended = StoredJobs.stored(note, gson.get());
+    return pieces(gson.get(), extended.isPresent() ? extended.get() : note, charset);
   }
 
   /** Returns {@code gson.toJson(value).getBytes(charset)} in pieces of whole characters. */

@@ -102,9 +102,8 @@ public class NoteBytesTest {
               note.getInfo().put("pages", "excluded");
               return (Runnable) note.getInfo()::clear;
             });
-    assertTrue(
-        new String(NoteBytes.of(note, StandardCharsets.UTF_8, cluster), StandardCharsets.UTF_8)
-            .contains("excluded"));
+    byte[] saved = NoteBytes.of(note, StandardCharsets.UTF_8, () -> null, cluster);
+    assertTrue(new String(saved, StandardCharsets.UTF_8).contains("excluded"));
     assertEquals(Map.of(), note.getInfo());
   }
 }

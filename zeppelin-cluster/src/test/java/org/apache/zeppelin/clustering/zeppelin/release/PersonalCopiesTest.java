@@ -41,7 +41,7 @@ public class PersonalCopiesTest {
   }
 
   private String save() throws IOException {
-    return new String(NoteBytes.of(note, UTF_8, null), UTF_8);
+    return new String(NoteBytes.of(note, UTF_8, () -> null, null), UTF_8);
   }
 
   private static Paragraph read(String file) throws IOException {
