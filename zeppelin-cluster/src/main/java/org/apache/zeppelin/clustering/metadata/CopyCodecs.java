@@ -46,7 +46,10 @@ final class CopyCodecs {
       ValueCodec.texts(
           CopyCodecs::copied,
           last -> last.place,
-          last -> last.file + " " + last.text + " " + last.version);
+          last -> last.file + " " + last.text + " " + last.version + lateWord(last.lateIndex));
+
+  static final ValueCodec<Long> REMOVED =
+      ValueCodec.text(text -> lateIndex(text.split(" ", -1), 1), late -> "copy" + lateWord(late));
 
   static final ValueCodec<PlaceRecord> PLACE =
       ValueCodec.texts(
@@ -62,7 +65,16 @@ final class CopyCodecs {
 
   private static CopyRecord copied(String place, String text) {
     String[] words = text.split(" ", -1);
-    return new CopyRecord(place, words[0], words[1], Long.parseLong(words[2]));
+    return new CopyRecord(place, words[0], words[1], Long.parseLong(words[2]))
+        .withLateIndex(lateIndex(words, 3));
+  }
+
+  private static String lateWord(long lateIndex) {
+    return lateIndex == 0 ? "" : " " + lateIndex;
+  }
+
+  private static long lateIndex(String[] words, int position) {
+    return words.length > position ? Long.parseLong(words[position]) : 0;
   }
 
   private static PlaceRecord place(String cluster, String text) {

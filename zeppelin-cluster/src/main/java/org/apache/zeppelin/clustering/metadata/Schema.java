@@ -274,11 +274,11 @@ public final class Schema {
           .writtenBy("storage.remote")
           .about("what a note and its file had when they last agreed");
 
-  public static final Table<Flag> COPY_REMOVED =
-      table("lock/copy-removed/<note>", flag("copy"))
+  public static final Table<Long> COPY_REMOVED =
+      table("lock/copy-removed/<note>", CopyCodecs.REMOVED)
           .backup(DROPPED)
           .writtenBy("storage.remote")
-          .about("a removed note of which the copy can have a file");
+          .about("a removed note of which the copy can have a file; the log index of a late write");
 
   public static final Table<PlaceRecord> PLACES =
       table("lock/place/<place>", CopyCodecs.PLACE)

@@ -232,9 +232,9 @@ public final class CopyScenario implements LongConsumer, Faults.Target<CopyServe
     Map<String, String> paths = new TreeMap<>(newest.notes().in("/"));
     Map<String, String> listed = bucket.places();
     listed.remove(CopyMark.NOTE_ID);
-    // After a change of the writer, a late file of a removed note counts as one that was put back.
+    // The repetition of a write that has succeeded looks like a file that somebody has put back.
     // It stays, but must not be readable.
-    listed.keySet().removeIf(id -> alone && !paths.containsKey(id) && bucket.late.contains(id));
+    listed.keySet().removeIf(id -> !paths.containsKey(id) && bucket.repeated.contains(id));
     Trace.say("notes " + paths + ", files " + listed);
     return (alone ? listed.equals(paths) : listed.keySet().equals(paths.keySet()))
         && paths.keySet().stream()

@@ -37,8 +37,8 @@ final class SimulatedBucket implements RemoteFiles {
   /** For the machine of each server, the words that its history of the cluster has stored. */
   final Map<Machine, Set<String>> taken = new HashMap<>();
 
-  /** The notes for which a call has taken effect after its failure. */
-  final Set<String> late = new TreeSet<>();
+  /** The notes whose last write has arrived again after their removal. */
+  final Set<String> repeated = new TreeSet<>();
 
   boolean faulty;
 
@@ -109,7 +109,7 @@ final class SimulatedBucket implements RemoteFiles {
         (noteId, write) -> {
           if (!files.containsRow(noteId) && !noteId.equals(CopyMark.NOTE_ID)) {
             scheduler.count("late file");
-            late.add(noteId);
+            repeated.add(noteId);
             write.run();
           }
         });
@@ -185,7 +185,6 @@ final class SimulatedBucket implements RemoteFiles {
           TimeUnit.SECONDS.toNanos(scheduler.random(LATE_SECONDS)),
           () -> {
             pending--;
-            late.add(noteId);
             effect.run();
           });
       throw new IOException("The call has timed out");

@@ -27,15 +27,27 @@ public final class CopyRecord {
   /** Of the pointer to the text. */
   public final long version;
 
+  /** The highest log index in a write of the note whose result is unknown; 0 if there is none. */
+  public final long lateIndex;
+
   public CopyRecord(String place, String file, String text, long version) {
+    this(place, file, text, version, 0);
+  }
+
+  private CopyRecord(String place, String file, String text, long version, long lateIndex) {
     this.place = place;
     this.file = file;
     this.text = text;
     this.version = version;
+    this.lateIndex = lateIndex;
   }
 
   public CopyRecord at(long otherVersion) {
-    return new CopyRecord(place, file, text, otherVersion);
+    return new CopyRecord(place, file, text, otherVersion, lateIndex);
+  }
+
+  public CopyRecord withLateIndex(long index) {
+    return new CopyRecord(place, file, text, version, index);
   }
 
   @Override
@@ -49,6 +61,6 @@ public final class CopyRecord {
   }
 
   private List<Object> fields() {
-    return List.of(place, file, text, version);
+    return List.of(place, file, text, version, lateIndex);
   }
 }

@@ -35,6 +35,13 @@ public final class CopyRecords {
                     : last);
   }
 
+  /** See {@link CopyRecord#lateIndex}. The index outlasts the record of a removed note. */
+  static long lateIndex(MetadataView view, String noteId) {
+    return Math.max(
+        view.value(Schema.COPIED, noteId).map(last -> last.lateIndex).orElse(0L),
+        view.value(Schema.COPY_REMOVED, noteId).orElse(0L));
+  }
+
   /** Whether the note has a record from before the last move or take-over of the copy. */
   static boolean isVoid(MetadataView view, String noteId) {
     long version = view.version(Schema.COPIED, noteId);

@@ -22,7 +22,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.CopyRecord;
-import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -99,10 +98,10 @@ final class NoteSync {
 
   /**
    * @param view must be older than all reads of the storage
-   * @param lateIndex see {@link CopyTerm#lateIndex}
+   * @param lateIndex see {@link CopyTerm#lateIndex}. The records have that of previous writers
    */
   NoteSync(Sides sides, MetadataView view, String noteId, long lateIndex) {
-    this.lateIndex = lateIndex;
+    this.lateIndex = Math.max(lateIndex, CopyRecords.lateIndex(view, noteId));
     this.sides = sides;
     this.view = view;
     this.noteId = noteId;
@@ -191,7 +190,7 @@ final class NoteSync {
                     && outside.values().stream()
                         .map(Stamp::noteOf)
                         .anyMatch(Optional.of(noteId)::equals)));
-    return removed ? List.of(Schema.COPY_REMOVED.put(noteId, Flag.SET)) : List.of();
+    return removed ? List.of(Schema.COPY_REMOVED.put(noteId, lateIndex)) : List.of();
   }
 
   /**
@@ -408,6 +407,12 @@ final class NoteSync {
       if (commits && !commit(record, List.of())) {
         return false;
       }
+    } else if (writes && commits && isRecordedAt(place)) {
+      // The next writer expects late writes only of the notes that differ from their records.
+      record = record.map(last -> last.at(CopyRecord.DOUBTED));
+      if (!commit(record, List.of())) {
+        return false;
+      }
     }
     if (!HeapRoom.OWN.load(text.length, () -> replace(place, writes, permit))) {
       readFile(place);
@@ -421,6 +426,12 @@ final class NoteSync {
       readFile(wanted.get().place);
     }
     return true;
+  }
+
+  private boolean isRecordedAt(String place) {
+    return record
+        .filter(last -> last.place.equals(place) && CopyRecords.isOf(last, content.orElseThrow()))
+        .isPresent();
   }
 
   /**
@@ -501,7 +512,8 @@ final class NoteSync {
   }
 
   /** Returns false if another server has changed the record. */
-  private boolean commit(Optional<CopyRecord> next, List<Command> with) {
+  private boolean commit(Optional<CopyRecord> given, List<Command> with) {
+    Optional<CopyRecord> next = given.map(present -> present.withLateIndex(lateIndex));
     if (with.isEmpty()
         && recordVersion == view.version(Schema.COPIED, noteId)
         && next.equals(view.value(Schema.COPIED, noteId))

@@ -1123,6 +1123,91 @@ public class RemoteCopyTest {
     assertFalse(files.containsRow("A"));
   }
 
+  /** The next write of note A times out, and has no effect yet. Returns its text. */
+  private String delayWrite(Server writer) {
+    List<String> late = new ArrayList<>();
+    writer.bucket.afterWrite =
+        () -> {
+          late.add(files.remove("A", "/a"));
+          writer.bucket.afterWrite = () -> {};
+          timeOut();
+        };
+    for (int steps = 0; late.isEmpty() && steps < 1_000; steps++) {
+      writer.clock.pass(100);
+    }
+    return late.get(0);
+  }
+
+  private Server succeed(Cluster cluster, Server crashed) {
+    cluster.metadata.apply(Commands.expire(crashed.session.orElseThrow()));
+    crashed.session = Optional.empty();
+    return new Server(cluster, "a").settle();
+  }
+
+  private void assertIsDeleted(Server writer, String late) {
+    assertFalse(files.containsRow("A"));
+    files.put("A", "/a", late);
+    writer.reload();
+    assertEquals("notes that have come back", Map.of(), writer.settle().locked);
+    assertFalse(files.containsRow("A"));
+  }
+
+  @Test
+  public void aLateWriteIsDeletedByTheWriterThatFollowsTheRemoval() {
+    Cluster cluster = new Cluster(true, "a");
+    Server first = new Server(cluster, "a").settle();
+    first.create("A", "/a");
+    String late = delayWrite(first);
+    first.settle().remove("A");
+
+    assertIsDeleted(succeed(cluster, first.settle()), late);
+  }
+
+  @Test
+  public void aLateWriteIsDeletedAlthoughItsNoteWasCopiedAndRemovedByLaterWriters() {
+    Cluster cluster = new Cluster(true, "a");
+    Server first = new Server(cluster, "a").settle();
+    first.create("A", "/a");
+    String late = delayWrite(first);
+    Server third = succeed(cluster, succeed(cluster, first));
+    third.save("A", text("later"));
+    third.settle().remove("A");
+
+    assertIsDeleted(third.settle(), late);
+  }
+
+  @Test
+  public void aLateRepairOfAFileIsDeletedAlthoughItsWriterHasCrashed() {
+    Cluster cluster = new Cluster(true, "a");
+    Server first = new Server(cluster, "a").settle();
+    first.create("A", "/a");
+    first.settle();
+    files.remove("A", "/a");
+    String late = delayWrite(first);
+    Server second = succeed(cluster, first);
+    second.remove("A");
+
+    assertIsDeleted(second.settle(), late);
+  }
+
+  @Test
+  public void aFileFromAfterALateWriteThatIsPutBackStaysUnderTheNextWriter() {
+    Cluster cluster = new Cluster(true, "a");
+    Server first = new Server(cluster, "a").settle();
+    first.create("A", "/a");
+    delayWrite(first);
+    first.settle().save("A", text("later"));
+    first.settle();
+    String version = files.get("A", "/a");
+    first.remove("A");
+    Server second = succeed(cluster, first.settle());
+
+    files.put("A", "/a", version);
+    second.settle();
+
+    assertEquals(version, files.get("A", "/a"));
+  }
+
   @Test
   public void theFirstFileOfANoteIsDeletedAlthoughItsWriterHasCrashed() {
     Cluster cluster = new Cluster(true, "a");
