@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  */
 public class DurableFiles {
 
+  /** Begins the name of a file that a crash during {@link #replace} can leave. */
+  public static final String UNFINISHED = ".unfinished-";
+
   /**
    * Writes the content to disk (fsync). After an error, delete the file: a second call can succeed
    * although data are lost, because Linux discards pages that it could not write.
@@ -53,7 +56,7 @@ public class DurableFiles {
 
   /** Creates or replaces a file that only the current user can read, in one step. */
   public void replace(Path file, byte[] content) throws IOException {
-    Path unfinished = Files.createFile(file.resolveSibling(".unfinished-" + UUID.randomUUID()));
+    Path unfinished = Files.createFile(file.resolveSibling(UNFINISHED + UUID.randomUUID()));
     try {
       PrivateFiles.make(unfinished);
       write(unfinished, content);

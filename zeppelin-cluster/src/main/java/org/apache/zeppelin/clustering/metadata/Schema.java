@@ -215,6 +215,14 @@ public final class Schema {
           .writtenBy("storage")
           .about("an owner has purged history; the version is the log index of the last purge");
 
+  public static final Table<PurgeEntry> PURGED_NOTES =
+      table("purged/<note>", struct(PurgeEntry.class))
+          .since(Format.SAFE_DEFAULTS)
+          .endsWithNote()
+          .backup(DROPPED)
+          .writtenBy("storage")
+          .about("a note with purged history; the version is the log index of its last purge");
+
   public static final Table<HistoryCutEntry> HISTORY_CUT =
       table("history-cut/last", struct(HistoryCutEntry.class))
           .since(Format.SAFE_DEFAULTS)

@@ -363,6 +363,51 @@ public final class NoteVersions {
     }
   }
 
+  /** Empty if the note has this text, or can get no version of it. Needs no majority. */
+  Optional<UnsavedText> unsaved(String noteId, byte[] text) {
+    MetadataView view = metadata.local();
+    String self = metadata.serverId();
+    UnsavedText unsaved = UnsavedText.of(view, self, noteId, text);
+    if (!view.has(Schema.CONTENTS, noteId) || isSaved(noteId, unsaved)) {
+      return Optional.empty();
+    }
+    // A state without the claim can have a purge that this text does not reflect.
+    boolean owned =
+        view.value(Schema.NOTE_CLAIMS, noteId).filter(it -> it.getOwner().equals(self)).isPresent();
+    if (!owned || !retention.keepsChanges()) {
+      LOG.warn(
+          "Unsaved changes lost note={} reason={}",
+          noteId,
+          owned ? "the settings allow no versions" : "this server no longer owns the note");
+      return Optional.empty();
+    }
+    return Optional.of(unsaved);
+  }
+
+  private boolean isSaved(String noteId, UnsavedText unsaved) {
+    return unsaved.isIn(() -> texts.last(noteId, false).bytes());
+  }
+
+  /** Adds the text as a version, unless the note has it or was purged since. Can be repeated. */
+  public void addUnsaved(String noteId, long claim, UnsavedText unsaved) throws IOException {
+    boolean added =
+        update(
+            noteId,
+            claim,
+            (last, with) -> {
+              MetadataView view = metadata.latest();
+              if (unsaved.isDeleted(view, noteId) || isSaved(noteId, unsaved)) {
+                return last.pointer();
+              }
+              // Shares no chunks, because lost segments can be why the save has failed.
+              TextChain chain = new TextChain(committer, noteId, claim, with);
+              List<SegmentRef> segments = chain.addTo(StoredText.NONE, unsaved.text()).refs();
+              StoredRevision version = Pointers.withText(unsaved.describe(view, noteId), segments);
+              return revised(noteId, claim, last.pointer(), Optional.of(version), with);
+            });
+    LOG.info("Unsaved changes of a stopped server received note={} newVersion={}", noteId, added);
+  }
+
   /** Keeps the saved note if the run would replace results that no recent version has. */
   public void keepBefore(Run run, long claim) throws IOException {
     String noteId = run.noteId();
@@ -606,6 +651,9 @@ public final class NoteVersions {
           }
           purgeRuns(noteId, id);
           with.add(Schema.PURGE.put(new PurgeEntry()));
+          if (!id.equals(Optional.of(LOST))) {
+            with.add(Schema.PURGED_NOTES.put(noteId, new PurgeEntry()));
+          }
           return new TextChain(committer, noteId, claim, with)
               .copy(reader, staying, Pointers.read(reader, last.pointer()));
         });

@@ -290,6 +290,10 @@ public final class OwnStorage implements AutoCloseable {
     return history;
   }
 
+  public UnsavedFiles unsavedFiles() {
+    return new UnsavedFiles(metadata, history, directory.resolveSibling("unsaved"));
+  }
+
   public RecycleBin recycleBin() {
     return bin;
   }

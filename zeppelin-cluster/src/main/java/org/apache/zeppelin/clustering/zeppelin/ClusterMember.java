@@ -173,7 +173,7 @@ final class ClusterMember implements MemberNotes.Later {
     make.remoteCopy(imports, new MemberCopy(notes, access, cron))
         .ifPresent(copy -> parts.add(copy, RemoteCopy::start, RemoteCopy::finish));
     // For the notes that were not released in time.
-    parts.onClose(() -> notes.saver.flushAll(LAST_SAVES_MILLIS));
+    parts.onClose(() -> history.keepUnsaved(notes.saver.flushAll(LAST_SAVES_MILLIS)));
     parts.onClose(notes.open::leave);
     parts.onStart(() -> interpreters.stopIdle(noteRuns.coordinator()));
     parts.add(make.draining(interpreters, notes.open), Draining::start, Draining::close);
@@ -219,6 +219,8 @@ final class ClusterMember implements MemberNotes.Later {
         return imports.handle(call);
       case MemberHistory.CALL:
         return history.handle(call);
+      case MemberHistory.UNSAVED_CALL:
+        return history.addUnsaved(call);
       default:
         return backupSaves.handle(call, rest::handle);
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Row;
@@ -25,11 +26,15 @@ import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.storage.HistoryExpiry;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.RecycleBin;
+import org.apache.zeppelin.clustering.storage.UnsavedFiles;
+import org.apache.zeppelin.clustering.storage.UnsavedText;
 import org.apache.zeppelin.clustering.web.HistoryRequests;
 import org.apache.zeppelin.clustering.zeppelin.access.VisibleVersions;
 import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
 import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
+import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
 import org.apache.zeppelin.common.Message;
+import org.apache.zeppelin.notebook.Note;
 
 /**
  * Connects automatic versions and removed notes with the owners of notes, and with their pages. Any
@@ -40,6 +45,12 @@ final class MemberHistory implements HistoryRequests.Notes {
   /** The path of a forwarded purge. Its body is the id of the version, or empty. */
   static final String CALL = "cluster-purge";
 
+  /** The path of a forwarded {@link UnsavedText}. Its body is the file. */
+  static final String UNSAVED_CALL = "cluster-unsaved";
+
+  /** One note that hangs must not take the time of the others. */
+  private static final int KEPT_TOGETHER = 4;
+
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
   private static final int FAILED = 503;
@@ -47,7 +58,10 @@ final class MemberHistory implements HistoryRequests.Notes {
   private final OwnStorage storage;
   private final VisibleVersions visible;
   private final MemberNotes notes;
+  private final UnsavedFiles unsaved;
   private final Task lists;
+  private final Task keeps;
+  private final Task offers;
 
   MemberHistory(
       OwnStorage storage, VisibleVersions visible, Reconciler reconciler, MemberNotes notes) {
@@ -55,16 +69,71 @@ final class MemberHistory implements HistoryRequests.Notes {
     this.storage = storage;
     this.notes = notes;
     this.lists = reconciler.task("revision-list", this::showList);
+    this.unsaved = storage.unsavedFiles();
+    this.keeps =
+        reconciler.task("unsaved-files", this::keep).parallel(KEPT_TOGETHER).uninterrupted();
+    this.offers =
+        reconciler
+            .task("unsaved-versions", name -> unsaved.settle(name, this::offer))
+            .keys(unsaved::waiting);
   }
 
   void start() {
     storage.history().onChange(lists::wake);
     storage.history().followPages(noteId -> notes.pages.browsers.unwatched(noteId));
     storage.startExpiry(this::write);
+    offers.wake();
   }
 
   void close() {
+    offers.close();
+    keeps.close();
     lists.close();
+  }
+
+  /** Writes these notes from memory to the disk of this server, which stops. Waits up to 5 s. */
+  void keepUnsaved(List<String> noteIds) {
+    noteIds.forEach(keeps::wake);
+    keeps.finish();
+  }
+
+  private boolean keep(String noteId) throws IOException {
+    Optional<Note> note = notes.local.inMemory(noteId);
+    if (note.isPresent()) {
+      unsaved.keep(noteId, NoteBytes.of(note.get(), UTF_8));
+    }
+    return true;
+  }
+
+  private void offer(String noteId, byte[] file) throws IOException {
+    RestCall call =
+        new RestCall(noteId, "anonymous", "POST", UNSAVED_CALL, ByteBuffer.wrap(file), "");
+    RestAnswer answer = onOwner(call, this::addUnsaved);
+    if (answer.getStatus() != OK) {
+      throw new IOException(new String(answer.getBody(), UTF_8));
+    }
+  }
+
+  /** Runs on the owner of the note. */
+  RestAnswer addUnsaved(RestCall call) {
+    String noteId = call.getNoteId();
+    try {
+      UnsavedText text = UnsavedText.parse(call.getBody());
+      notes.open.writer().write(noteId, claim -> storage.history().addUnsaved(noteId, claim, text));
+      return new RestAnswer(OK, ByteBuffer.allocate(0));
+    } catch (IOException e) {
+      String reason = "Unsaved changes of note " + noteId + " are not a version yet: ";
+      return new RestAnswer(FAILED, ByteBuffer.wrap((reason + e.getMessage()).getBytes(UTF_8)));
+    }
+  }
+
+  private RestAnswer onOwner(RestCall call, Function<RestCall, RestAnswer> here)
+      throws IOException {
+    try {
+      return notes.open.requests().forward(call).orElseGet(() -> here.apply(call));
+    } finally {
+      notes.open.requests().handled();
+    }
   }
 
   /** Zeppelin's pages ask for the list only when they open a note. */
@@ -125,15 +194,11 @@ final class MemberHistory implements HistoryRequests.Notes {
     RestCall call =
         new RestCall(
             noteId, user, "DELETE", CALL, ByteBuffer.wrap(id.orElse("").getBytes(UTF_8)), "");
-    try {
-      RestAnswer answer = notes.open.requests().forward(call).orElseGet(() -> handle(call));
-      if (answer.getStatus() != OK && answer.getStatus() != NOT_FOUND) {
-        throw new IOException(new String(answer.getBody(), UTF_8));
-      }
-      return answer.getStatus() == OK;
-    } finally {
-      notes.open.requests().handled();
+    RestAnswer answer = onOwner(call, this::handle);
+    if (answer.getStatus() != OK && answer.getStatus() != NOT_FOUND) {
+      throw new IOException(new String(answer.getBody(), UTF_8));
     }
+    return answer.getStatus() == OK;
   }
 
   /** Purges on the owner of the note. */
