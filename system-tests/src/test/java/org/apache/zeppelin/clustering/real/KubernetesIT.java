@@ -389,13 +389,17 @@ public class KubernetesIT {
     check(3);
   }
 
-  /** Leaves only the connection on which the server polls the other follower each second. */
+  /**
+   * Leaves only the connection on which the server polls the other follower each second. A new one
+   * fails, as it does when gRPC has forgotten the address of the name.
+   */
   private static void closeIdleConnections(int server) throws Exception {
     String container =
         KubernetesNode.id(objects(node.pod(server), "status.containerStatuses").get(0));
     String peer = text(node.pod(3 - server), "status.podIP") + ":6000";
     node.rig.shAsRoot(
         ("pid=$(ctr -n k8s.io tasks list | awk '/^" + container + "/ {print $2}')\n")
+            + "nsenter -t $pid -n iptables -I OUTPUT -p tcp --syn --dport 6000 -j DROP\n"
             + ("nsenter -t $pid -n ss -HOtin state established dst " + peer + " |\n")
             + "  sed -En 's/^[0-9 ]+\\S+:([0-9]+) .* lastsnd:([0-9]+).*/\\2 \\1/p' | sort -n |\n"
             + "  awk '$1 > 1500 {print $2}' | xargs -rI PORT nsenter -t $pid -n ss -Kt sport PORT");
