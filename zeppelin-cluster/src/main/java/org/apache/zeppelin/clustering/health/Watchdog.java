@@ -28,6 +28,7 @@ public final class Watchdog implements AutoCloseable {
   private final Consumer<String> exit;
 
   /** Tests the heap, and leaves room for the last line of the log. */
+  @SuppressWarnings("UnusedVariable") // It only occupies memory.
   private volatile byte[] room;
 
   private int failed;

@@ -56,6 +56,7 @@ final class AbortableConnects implements SupplierWithIO<Object>, Runnable {
   }
 
   @Override
+  @SuppressWarnings("CollectionUndefinedEquality") // Each call removes its own object.
   public Object getWithIO() throws IOException {
     CompletableFuture<Object> connect = new CompletableFuture<>();
     waiting.add(connect);
