@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import org.junit.Before;
 import org.junit.ClassRule;
@@ -266,6 +268,53 @@ public class HistoryCases {
     assertEquals(404, ann.call(1, "DELETE", "/cluster/removed/" + note, null).statusCode());
     command("removed", "--purge", note);
     bob.awaitOnEach(3, "no files", server -> files(server, note), Set::isEmpty);
+  }
+
+  @Test
+  public void aNoteIsSavedWhileAPurgeCopiesItsRevisions() throws Exception {
+    String note = bob.note(2, "slips/many-revisions", "%sample echo password");
+    String paragraph = "/notebook/" + note + "/paragraph/" + bob.paragraphIds(2, note).get(0);
+    try (Browser page = Browser.open(bob, 2, note)) {
+      for (int i = 0; i < 200; i++) {
+        page.ask("CHECKPOINT_NOTE", Map.of("noteId", note, "commitMessage", "r" + i), LIST);
+        bob.put(2, paragraph, Map.of("text", "%sample echo " + i));
+      }
+    }
+    List<String> before = versions(note, "id");
+    String first = before.get(before.size() - 1);
+    Set<String> former = files(2, note);
+    FutureTask<?> purge =
+        new FutureTask<>(() -> bob.delete(3, "/cluster/history/" + note + "/" + first));
+    new Thread(purge).start();
+
+    int savedDuringCopy = 0;
+    String text = "";
+    for (int i = 0; !purge.isDone(); i++) {
+      // The edits themselves write only a few files.
+      boolean copying = files(2, note).size() > former.size() + 10;
+      text = "%sample echo typed " + i;
+      bob.put(1, paragraph, Map.of("text", text));
+      if (copying && versions(note, "id").contains(first)) {
+        savedDuringCopy++;
+        assertNotEquals(
+            200, bob.call(1, "PUT", "/notebook/" + note + "/revision/" + first, null).statusCode());
+      }
+    }
+    purge.get();
+    assertNotEquals(0, savedDuringCopy);
+    assertHas(bob.get(3, "/notebook/" + note), text);
+    List<String> after = versions(note, "id");
+    assertFalse(after.contains(first));
+    assertTrue(after.containsAll(before.subList(0, before.size() - 1)));
+    bob.awaitOnEach(
+        3,
+        "only new files",
+        server -> files(server, note),
+        names -> Collections.disjoint(names, former));
+    try (Browser page = Browser.connect(bob, 3)) {
+      assertHas(view(page, note, before.get(0)), "echo 198");
+    }
+    bob.delete(2, "/cluster/history/" + note + "/all");
   }
 
   @Test

@@ -144,7 +144,12 @@ public final class Pointers {
 
   /** The same for a revision or version. */
   public static Streamed read(TextReader reader, StoredRevision revision) throws IOException {
-    return read(reader, new ContentEntry(revision.getNote()).setPatch(revision.bufferForPatch()));
+    return read(reader, of(revision));
+  }
+
+  /** Returns a pointer to the text of a revision or version. */
+  public static ContentEntry of(StoredRevision revision) {
+    return new ContentEntry(revision.getNote()).setPatch(revision.bufferForPatch());
   }
 
   /** Reads the revisions and versions of a note, the newest last. */

@@ -56,7 +56,7 @@ public interface LocalNotes {
   /** Saves the note as it is in memory. Does not read it from the storage. */
   void save(String noteId) throws IOException;
 
-  /** True while nothing in the note runs or waits to run. */
+  /** True while nothing in the note runs or waits to run, and its history is not being purged. */
   boolean idle(String noteId);
 
   /** Like {@link #idle}, but also true for a run that this server has left to the next owner. */

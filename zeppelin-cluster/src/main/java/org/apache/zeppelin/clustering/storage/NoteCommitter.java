@@ -37,6 +37,9 @@ final class NoteCommitter {
   /** The replicas change rarely, and the segment is sent again after each change. */
   private static final int MAX_SENT = 10;
 
+  /** Far more segments than the saves of a note write during a copy. */
+  private static final long SAVES_DURING_COPY = 1 << 24;
+
   private static final int LOOKS = 50;
   private static final long LOOK_MILLIS = 100;
 
@@ -46,6 +49,9 @@ final class NoteCommitter {
 
   /** Rises with each save of this server, also if it fails, so each segment has its own id. */
   private final AtomicLong numbers = new AtomicLong();
+
+  /** By note id, the numbers for saves during a copy. They are below those of the copy. */
+  private final Map<String, AtomicLong> reserved = new ConcurrentHashMap<>();
 
   /** Notes with a request of this server that may still be committed. */
   private final Set<String> doubtful = ConcurrentHashMap.newKeySet();
@@ -61,9 +67,30 @@ final class NoteCommitter {
     this.recent = recent;
   }
 
-  /** Returns the id of the next segment. */
-  SegmentId next(long claim) {
+  /** Returns the id of the next segment of a note. */
+  SegmentId next(String noteId, long claim) {
+    return new SegmentId(claim, reserved.getOrDefault(noteId, numbers).incrementAndGet());
+  }
+
+  /**
+   * Lets a note be saved while segments with {@link #nextOfCopy} are staged. The saves get lower
+   * numbers, so that their commits do not let the servers delete the copy. The caller excludes
+   * saves during this call.
+   */
+  void beginCopy(String noteId) {
+    reserved.put(noteId, new AtomicLong(numbers.getAndAdd(SAVES_DURING_COPY)));
+  }
+
+  SegmentId nextOfCopy(long claim) {
     return new SegmentId(claim, numbers.incrementAndGet());
+  }
+
+  /**
+   * Gives later saves higher numbers than the copy has. To commit the copy, exclude saves from
+   * before this call until after the commit.
+   */
+  void endCopy(String noteId) {
+    reserved.remove(noteId);
   }
 
   /**
@@ -129,7 +156,7 @@ final class NoteCommitter {
     texts.forEach(
         (noteId, text) -> {
           NewSegment segment =
-              NewSegment.of(noteId, next(claim), StoredText.NONE, text).orElseThrow();
+              NewSegment.of(noteId, next(noteId, claim), StoredText.NONE, text).orElseThrow();
           segments.put(noteId, segment);
           saves.add(
               new NoteSave(

@@ -194,7 +194,8 @@ final class NoteRevisions {
       List<Command> with)
       throws IOException {
     byte[] text = Codec.encode(new StoredRevisions(revisions));
-    NewSegment segment = NewSegment.of(noteId, committer.next(claim), list, text).orElseThrow();
+    NewSegment segment =
+        NewSegment.of(noteId, committer.next(noteId, claim), list, text).orElseThrow();
     ContentEntry pointer = last.pointer().deepCopy().setRevisions(Pointers.to(segment.ref()));
     CommittedNote next = new CommittedNote(last.version(), pointer, last.text());
     return committer.save(noteId, claim, next, segment, with);

@@ -114,7 +114,7 @@ final class NoteTexts {
         if (NoteCommitter.isSaved(
             small.isPresent()
                 ? savePointer(noteId, claim, with, small.get(), stored)
-                : saveSegment(noteId, claim, committer.next(claim), with, text, last))) {
+                : saveSegment(noteId, claim, committer.next(noteId, claim), with, text, last))) {
           return;
         }
         recent.remove(noteId);
@@ -289,7 +289,8 @@ final class NoteTexts {
    * @throws MetadataException if the outcome is unknown
    */
   NoteSave.Step fold(String noteId, long claim, CommittedNote last) throws IOException {
-    SegmentId id = claim == 0 ? new SegmentId(last.version(), foldNumber) : committer.next(claim);
+    SegmentId id =
+        claim == 0 ? new SegmentId(last.version(), foldNumber) : committer.next(noteId, claim);
     boolean onDisk = last.text().isIn(disk.store(), noteId);
     if (!onDisk && claim == 0) {
       // An id must always name the same content. The next attempt fetches the base.

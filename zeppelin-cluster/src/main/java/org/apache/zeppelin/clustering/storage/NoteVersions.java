@@ -6,9 +6,7 @@ import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,7 +39,6 @@ import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PurgeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.VersionKind;
@@ -69,6 +66,7 @@ public final class NoteVersions {
   private final NoteTexts texts;
   private final NoteCommitter committer;
   private final NoteMonitors writes;
+  private final NoteMonitors purges = new NoteMonitors();
   private final Retention retention;
   private final LongSupplier clusterMillis;
   private final BooleanSupplier timeIsAgreed;
@@ -233,56 +231,19 @@ public final class NoteVersions {
       String noteId, long claim, ContentEntry removed, List<Command> with) throws IOException {
     TextReader reader = texts.reader(noteId);
     StoredRevision name = VersionCause.REMOVE.describe("");
-    if (isWhole(reader, removed)) {
+    WholeTexts stored = new WholeTexts(metadata, reader);
+    if (stored.isWhole(removed)) {
       return tryToAdd(noteId, claim, removed, name, with);
     }
     LOG.warn("Removed note comes back without the parts that are on no server note={}", noteId);
-    List<StoredRevision> whole = listed(reader, removed);
-    dropLost(reader, whole);
+    List<StoredRevision> whole = stored.history(removed);
     TextChain chain = new TextChain(committer, noteId, claim, with);
-    if (isWhole(reader, new ContentEntry(removed.getNote()))) {
-      return tryToAdd(
-          noteId, claim, chain.copy(reader, whole, Pointers.read(reader, removed)), name, with);
+    if (stored.isWhole(new ContentEntry(removed.getNote()))) {
+      return tryToAdd(noteId, claim, chain.copy(reader, whole, removed), name, with);
     }
     return whole.isEmpty()
         ? null
-        : chain.copy(reader, whole, Pointers.read(reader, whole.get(whole.size() - 1)));
-  }
-
-  /** As {@link Pointers#readLists}, but leaves out a list that is on no server. */
-  private List<StoredRevision> listed(TextReader reader, ContentEntry pointer) throws IOException {
-    ContentEntry lists = Pointers.segments(pointer);
-    if (lists.isSetRevisions() && !isWhole(reader, new ContentEntry(lists.getRevisions()))) {
-      lists.unsetRevisions();
-    }
-    if (lists.isSetHistory()
-        && !isWhole(reader, new ContentEntry(lists.getHistory().getVersions()))) {
-      lists.unsetHistory();
-    }
-    return Pointers.readLists(reader, lists);
-  }
-
-  private void dropLost(TextReader reader, List<StoredRevision> versions) throws IOException {
-    for (Iterator<StoredRevision> each = versions.iterator(); each.hasNext(); ) {
-      if (!isWhole(reader, new ContentEntry(each.next().getNote()))) {
-        each.remove();
-      }
-    }
-  }
-
-  /** False if a segment is on no server. Fails while a server that does not answer can have it. */
-  private boolean isWhole(TextReader reader, ContentEntry pointer) throws IOException {
-    try {
-      for (SegmentRef segment : Pointers.needed(reader, pointer)) {
-        reader.segments(segment);
-      }
-      return true;
-    } catch (NoCopyException e) {
-      if (!e.isLoss(metadata.local())) {
-        throw e;
-      }
-      return false;
-    }
+        : chain.copy(reader, whole, Pointers.of(Iterables.getLast(whole)));
   }
 
   /** A patch needs no disk space, so the save must go on if only the version fails. */
@@ -622,67 +583,20 @@ public final class NoteVersions {
   }
 
   /**
-   * Deletes a revision or version, and those that are lost. Segments and the bases of patches also
-   * have parts of previous texts, so all that stays is copied to new segments. Saves of the note
-   * wait meanwhile.
+   * Deletes a revision or version, and those that are lost, as {@link HistoryPurge} describes. The
+   * note can be saved meanwhile. Fails if the claim ends first.
    *
    * @param id empty for all revisions and versions
    * @return false if the note has none with this id
    */
   public boolean purge(String noteId, long claim, Optional<String> id) throws IOException {
-    TextReader reader = texts.reader(noteId);
-    return update(
-        noteId,
-        claim,
-        (last, with) -> {
-          if (!id.equals(Optional.of(LOST)) && metadata.latest().has(Schema.RUNS, noteId)) {
-            throw new IOException(
-                "the note is running, and the run has its own copy of the code and the parameters. Wait"
-                    + " for its end or cancel it, and purge again");
-          }
-          List<StoredRevision> staying = new ArrayList<>();
-          if (id.isPresent()) {
-            staying.addAll(listed(reader, last.pointer()));
-            if (!staying.removeIf(each -> each.getId().equals(id.get()))
-                && !id.get().equals(LOST)) {
-              return last.pointer();
-            }
-            dropLost(reader, staying);
-          }
-          purgeRuns(noteId, id);
-          with.add(Schema.PURGE.put(new PurgeEntry()));
-          if (!id.equals(Optional.of(LOST))) {
-            with.add(Schema.PURGED_NOTES.put(noteId, new PurgeEntry()));
-          }
-          return new TextChain(committer, noteId, claim, with)
-              .copy(reader, staying, Pointers.read(reader, last.pointer()));
-        });
-  }
-
-  /**
-   * The records of runs have their parameters, and a line that a failed paragraph has printed.
-   * Their log indexes are their order, so all later records are written again, one by one.
-   */
-  private void purgeRuns(String noteId, Optional<String> runId) {
-    List<Row<Run>> rows = metadata.latest().rows(Schema.ENDED_RUNS, noteId + "/");
-    rows.sort(Comparator.comparingLong(Row::version));
-    boolean moved = false;
-    for (Row<Run> row : rows) {
-      Run run = row.value();
-      Run purged =
-          runId.orElse(run.id()).equals(run.id())
-              ? run.withoutTexts("The error was deleted with the history")
-              : run;
-      moved |= !purged.error().equals(run.error()) || !purged.parameters().equals(run.parameters());
-      if (moved) {
-        metadata.update(
-            Schema.ENDED_RUNS,
-            Optional.of(row),
-            present ->
-                present
-                    .map(now -> List.of(Schema.ENDED_RUNS.set(now.id(), now.version(), purged)))
-                    .orElse(List.of()));
+    synchronized (purges.of(noteId)) {
+      boolean found =
+          new HistoryPurge(metadata, texts, committer, writes.of(noteId), noteId, claim, id).run();
+      if (found) {
+        listener.accept(noteId);
       }
+      return found;
     }
   }
 
@@ -696,9 +610,10 @@ public final class NoteVersions {
       return;
     }
     TextReader reader = backup.reader(noteId);
-    Streamed newest = Pointers.read(reader, versions.get(versions.size() - 1));
+    ContentEntry newest = Pointers.of(Iterables.getLast(versions));
     synchronized (writes.of(noteId)) {
-      texts.saveImported(noteId, claim, List.of(), newest, inherit(noteId, claim));
+      texts.saveImported(
+          noteId, claim, List.of(), Pointers.read(reader, newest), inherit(noteId, claim));
       texts.update(
           noteId,
           claim,

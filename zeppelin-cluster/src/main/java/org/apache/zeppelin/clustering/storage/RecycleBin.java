@@ -118,10 +118,7 @@ public final class RecycleBin {
     List<Command> with = new ArrayList<>(List.of(Schema.NOTE_CLAIMS.require(noteId, claim)));
     ContentEntry copy =
         new TextChain(committer, noteId, claim, with)
-            .copy(
-                reader,
-                Pointers.readLists(reader, note.getContent()),
-                Pointers.read(reader, note.getContent()));
+            .copy(reader, Pointers.readLists(reader, note.getContent()), note.getContent());
     with.add(Schema.REMOVED_NOTES.set(noteId, 0, note.deepCopy().setContent(copy)));
     if (!commit(with)) {
       throw new IOException(

@@ -3,8 +3,11 @@ package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Retention;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
@@ -17,6 +20,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
 import org.apache.zeppelin.clustering.segments.NewSegment;
+import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.SegmentSeries;
 import org.apache.zeppelin.clustering.segments.StoredText;
@@ -31,40 +35,72 @@ final class TextChain {
   private final String noteId;
   private final long claim;
   private final List<Command> with;
+  private final Supplier<SegmentId> ids;
+
+  /** The segments of each copy, by the pointer to its original. */
+  private final Map<ContentEntry, List<SegmentRef>> copies = new HashMap<>();
+
   private StoredText last = StoredText.NONE;
+  private StoredText revisionList = StoredText.NONE;
+  private StoredText versionList = StoredText.NONE;
 
   /**
    * @param with as for {@link NoteCommitter#stage}
    */
   TextChain(NoteCommitter committer, String noteId, long claim, List<Command> with) {
+    this(committer, noteId, claim, with, () -> committer.next(noteId, claim));
+  }
+
+  /**
+   * @param ids of the new segments
+   */
+  TextChain(
+      NoteCommitter committer,
+      String noteId,
+      long claim,
+      List<Command> with,
+      Supplier<SegmentId> ids) {
     this.committer = committer;
     this.noteId = noteId;
     this.claim = claim;
     this.with = with;
+    this.ids = ids;
   }
 
   /**
-   * Returns a pointer to copies of a text and of its revisions and versions.
+   * Returns a pointer to copies of a text and of its revisions and versions. A further call stores
+   * only what is new.
    *
    * @param earlier the newest last
+   * @param text its lists are ignored
    */
-  ContentEntry copy(TextReader source, List<StoredRevision> earlier, Streamed text)
+  ContentEntry copy(TextReader source, List<StoredRevision> earlier, ContentEntry text)
       throws IOException {
     List<StoredRevision> revisions = new ArrayList<>();
     List<StoredRevision> versions = new ArrayList<>();
     for (StoredRevision each : earlier) {
       (each.isSetKind() ? versions : revisions)
-          .add(Pointers.withText(each, add(Pointers.read(source, each))));
+          .add(Pointers.withText(each, copy(source, Pointers.of(each))));
     }
-    List<SegmentRef> present = add(text);
+    List<SegmentRef> present = copy(source, text);
     ContentEntry pointer = new ContentEntry(Pointers.to(present.get(0)));
     if (!revisions.isEmpty()) {
-      pointer.setRevisions(Pointers.to(addList(StoredText.NONE, revisions)));
+      revisionList = addTo(revisionList, encode(revisions));
+      pointer.setRevisions(Pointers.to(revisionList.refs().get(0)));
     }
     if (!versions.isEmpty()) {
-      pointer.setHistory(Retention.pointer(addList(StoredText.NONE, versions), versions, present));
+      versionList = addTo(versionList, encode(versions));
+      pointer.setHistory(Retention.pointer(versionList.refs().get(0), versions, present));
     }
     return pointer;
+  }
+
+  private List<SegmentRef> copy(TextReader source, ContentEntry pointer) throws IOException {
+    ContentEntry text = new ContentEntry(pointer.getNote()).setPatch(pointer.bufferForPatch());
+    if (!copies.containsKey(text)) {
+      copies.put(text, add(Pointers.read(source, text)));
+    }
+    return copies.get(text);
   }
 
   /** Returns the segments of the text, the newest first. */
@@ -84,7 +120,7 @@ final class TextChain {
     SegmentSeries.save(
         noteId,
         text,
-        () -> committer.next(claim),
+        ids,
         (segment, isLast) -> {
           committer.stage(noteId, claim, segment, with);
           if (isLast) {
@@ -98,12 +134,16 @@ final class TextChain {
    * Stores a list of revisions or versions as {@link #addTo} does, and returns its newest segment.
    */
   SegmentRef addList(StoredText base, List<StoredRevision> list) throws IOException {
-    return addTo(base, Codec.encode(new StoredRevisions(list))).refs().get(0);
+    return addTo(base, encode(list)).refs().get(0);
+  }
+
+  private static byte[] encode(List<StoredRevision> list) {
+    return Codec.encode(new StoredRevisions(list));
   }
 
   /** Stores a text that shares chunks with this base instead. */
   StoredText addTo(StoredText base, byte[] text) throws IOException {
-    Optional<NewSegment> segment = NewSegment.of(noteId, committer.next(claim), base, text);
+    Optional<NewSegment> segment = NewSegment.of(noteId, ids.get(), base, text);
     if (segment.isPresent()) {
       committer.stage(noteId, claim, segment.get(), with);
     }

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -210,19 +211,24 @@ final class MemberHistory implements HistoryRequests.Notes {
     try {
       // The user may have deleted the secret from the note a moment ago.
       notes.saver.flush(noteId);
-      notes
-          .open
-          .writer()
-          .write(
-              noteId,
-              claim ->
-                  answer.setStatus(storage.history().purge(noteId, claim, id) ? OK : NOT_FOUND));
+      notes.local.whileBusy(noteId, () -> answer.setStatus(purge(noteId, id) ? OK : NOT_FOUND));
       return answer;
     } catch (IOException e) {
       return answer
           .setStatus(FAILED)
           .setBody(("The history may not be deleted yet: " + e.getMessage()).getBytes(UTF_8));
     }
+  }
+
+  /**
+   * A drain or an import closes a note for typing while it waits for requests and writes, so a
+   * purge is neither. The log refuses its commit if the claim has ended.
+   */
+  private boolean purge(String noteId, Optional<String> id) throws IOException {
+    AtomicLong claim = new AtomicLong();
+    notes.open.writer().write(noteId, claim::set);
+    notes.open.endUseByRequest();
+    return storage.history().purge(noteId, claim.get(), id);
   }
 
   @Override

@@ -75,7 +75,7 @@ public class NoteCommitterTest {
 
     NoteCommitter saves = new NoteCommitter(metadata, replication, new NoteTextCache(0));
     NewSegment segment =
-        NewSegment.of("n", saves.next(1), StoredText.NONE, new byte[0]).orElseThrow();
+        NewSegment.of("n", saves.next("n", 1), StoredText.NONE, new byte[0]).orElseThrow();
     CommittedNote next =
         new CommittedNote(0, new ContentEntry(Pointers.to(segment.ref())), segment.text());
     assertThrows(IOException.class, () -> saves.save("n", 1, next, segment, List.of()));

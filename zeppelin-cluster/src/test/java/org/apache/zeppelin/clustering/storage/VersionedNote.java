@@ -2,6 +2,9 @@
 package org.apache.zeppelin.clustering.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +40,8 @@ import org.apache.zeppelin.clustering.segments.AllChunks;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.storage.transfer.DiskExport;
 import org.apache.zeppelin.clustering.storage.transfer.FileNames;
+import org.apache.zeppelin.clustering.threads.Action;
+import org.mockito.invocation.InvocationOnMock;
 
 /**
  * One note in the real storage and state machine, with one replica and a clock that the test sets.
@@ -52,10 +57,15 @@ final class VersionedNote implements AutoCloseable {
   RecycleBin bin;
   boolean clocksAgree = true;
 
+  /** The segments that were stored while a save of the note would have waited. */
+  int segmentsBlockingSaves;
+
   private final Path directory;
   private final SegmentTransfer transfer;
   private final SegmentReplication replication;
   private final SegmentRepair repair;
+  private final NoteMonitors writes = new NoteMonitors();
+  private Action<IOException> meanwhile;
   private Config settings = Config.DEFAULTS;
   private long nowMillis;
 
@@ -67,10 +77,41 @@ final class VersionedNote implements AutoCloseable {
     disk.open(metadata);
     transfer =
         new SegmentTransfer(InMemoryMetadata.SERVER, disk, new Peers(metadata, null), 60_000);
-    replication =
+    SegmentReplication real =
         new SegmentReplication(InMemoryMetadata.SERVER, disk, transfer, id -> {}, System::nanoTime);
+    replication =
+        mock(
+            SegmentReplication.class,
+            withSettings().stubOnly().defaultAnswer(call -> observe(real, call)));
     repair = new SegmentRepair(disk, transfer);
     failOver();
+  }
+
+  private Object observe(SegmentReplication real, InvocationOnMock call) throws Throwable {
+    delegatesTo(real).answer(call);
+    if (Thread.holdsLock(writes.of(ID))) {
+      segmentsBlockingSaves++;
+    } else if (meanwhile != null) {
+      Action<IOException> action = meanwhile;
+      meanwhile = null;
+      action.run();
+      meanwhile = action;
+    }
+    return null;
+  }
+
+  /**
+   * Holds the purge after each segment during which the note can be saved, and runs the action.
+   *
+   * @param id empty for all
+   */
+  boolean purge(Optional<String> id, Action<IOException> action) throws IOException {
+    meanwhile = action;
+    try {
+      return versions.purge(ID, claim(), id);
+    } finally {
+      meanwhile = null;
+    }
   }
 
   /** Ann owns the note. */
@@ -92,7 +133,7 @@ final class VersionedNote implements AutoCloseable {
             metadata,
             texts,
             committer,
-            new NoteMonitors(),
+            writes,
             new Retention(settings),
             () -> nowMillis,
             () -> clocksAgree,

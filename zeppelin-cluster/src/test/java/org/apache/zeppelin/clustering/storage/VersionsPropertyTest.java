@@ -8,6 +8,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -37,8 +39,8 @@ import org.junit.rules.TemporaryFolder;
 
 /**
  * Random edits, runs, removals, restores, purges, expiries and failovers. Some commits lose their
- * answer, or arrive late. The garbage is deleted after each step. {@code -Dseeds=N} runs more
- * seeds.
+ * answer, or arrive late. Steps also happen during a purge. The garbage is deleted after each step.
+ * {@code -Dseeds=N} runs more seeds.
  */
 public class VersionsPropertyTest {
   private static final int STEPS = 150;
@@ -47,6 +49,7 @@ public class VersionsPropertyTest {
 
   private int purgedLines;
   private int restores;
+  private int stepsDuringPurges;
 
   @Test
   public void eachVersionIsAStateThatTheNoteHadAndNoPurgedTextStays() throws IOException {
@@ -57,7 +60,7 @@ public class VersionsPropertyTest {
         throw new AssertionError("seed " + seed, e);
       }
     }
-    assertTrue(purgedLines > 0 && restores > 0);
+    assertTrue(purgedLines > 0 && restores > 0 && stepsDuringPurges > 0);
   }
 
   /** A text has lines, each of which begins with a secret of its own. */
@@ -70,6 +73,7 @@ public class VersionsPropertyTest {
     private final Set<String> secrets = new HashSet<>();
     private final Set<String> purged = new HashSet<>();
     private final List<List<Command>> late = new ArrayList<>();
+    private boolean purging;
 
     Trial(VersionedNote note, Random random) {
       this.note = note;
@@ -84,17 +88,21 @@ public class VersionsPropertyTest {
               .with(Settings.RUNS_HISTORY_COUNT, 2));
       note.create("/n", line());
       for (int step = 0; step < STEPS; step++) {
-        check();
-        note.pass(Duration.ofSeconds(random.nextInt(random.nextInt(10) == 0 ? 60_000 : 200)));
-        if (!late.isEmpty() && random.nextInt(3) == 0) {
-          Blocking.await(note.metadata.commit(late.remove(0)));
-        } else if (random.nextInt(12) == 0) {
-          note.failOver();
-        } else if (note.removed().isPresent()) {
-          stepWhileRemoved();
-        } else {
-          step(note.text());
-        }
+        anyStep();
+      }
+    }
+
+    private void anyStep() throws IOException {
+      check();
+      note.pass(Duration.ofSeconds(random.nextInt(random.nextInt(10) == 0 ? 60_000 : 200)));
+      if (!late.isEmpty() && random.nextInt(3) == 0) {
+        Blocking.await(note.metadata.commit(late.remove(0)));
+      } else if (random.nextInt(12) == 0) {
+        note.failOver();
+      } else if (note.removed().isPresent()) {
+        stepWhileRemoved();
+      } else {
+        step(note.text());
       }
     }
 
@@ -133,6 +141,8 @@ public class VersionsPropertyTest {
                   note.run(Run.Trigger.SCHEDULE, Run.Outcome.SUCCEEDED, results).orElseThrow();
               assertEquals(results, note.history().get(id));
             });
+      } else if (choice == 19 && !ids.isEmpty() && !purging) {
+        purgeDuringSteps(ids.get(random.nextInt(ids.size())));
       } else {
         stepWithSameText(choice, ids);
         assertEquals(text, note.text());
@@ -152,7 +162,7 @@ public class VersionsPropertyTest {
         HistorySpace space = new HistorySpace(note.metadata, note.disk, note.bin);
         space.count();
         space.makeRoom(1);
-      } else if (!ids.isEmpty()) {
+      } else if (!ids.isEmpty() && !purging) {
         purge(
             ids,
             random.nextInt(8) == 0
@@ -170,10 +180,43 @@ public class VersionsPropertyTest {
       }
     }
 
+    private void purgeDuringSteps(String id) throws IOException {
+      named.remove(id);
+      long claim = note.claim();
+      Set<String> staying = new HashSet<>();
+      Action<IOException> remember =
+          () -> {
+            staying.add(note.text());
+            staying.addAll(Maps.filterKeys(note.history(), other -> !other.equals(id)).values());
+          };
+      remember.run();
+      AtomicInteger left = new AtomicInteger(8);
+      Action<IOException> meanwhile =
+          () -> {
+            if (random.nextInt(3) == 0 && left.getAndDecrement() > 0) {
+              anyStep();
+              check();
+              remember.run();
+              stepsDuringPurges++;
+            }
+          };
+      purging = true;
+      try {
+        assertTrue(note.purge(Optional.of(id), meanwhile));
+        assertFalse(note.history().containsKey(id));
+        requireGone(staying.toString());
+      } catch (IOException e) {
+        if (note.removed().isEmpty() && note.claim() == claim) {
+          throw e;
+        }
+      }
+      purging = false;
+    }
+
     private void stepWhileRemoved() throws IOException {
       String text = note.text();
       int choice = random.nextInt(8);
-      if (choice == 0) {
+      if (choice == 0 && !purging) {
         assertTrue(note.bin.purge(note.removed().orElseThrow()));
         note.failOver();
         assertEquals(0, note.collect());

@@ -27,7 +27,8 @@ public final class RefusalException extends IOException {
 
   public static RefusalException restoreDuringRun() {
     return new RefusalException(
-        "The revision was not restored: the note is running. Wait, or cancel the run",
+        "The revision was not restored: the note is running, or its history is being purged. Wait,"
+            + " or cancel the run",
         Reason.CONFLICT);
   }
 

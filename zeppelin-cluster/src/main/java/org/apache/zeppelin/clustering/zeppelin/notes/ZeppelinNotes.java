@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.apache.zeppelin.clustering.heap.NoRoomException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -68,6 +71,8 @@ public final class ZeppelinNotes implements LocalNotes {
 
   /** Why notes that this server has claimed are not in memory. */
   private final Map<String, FailedLoad> unloaded = new ConcurrentHashMap<>();
+
+  private final Multiset<String> busy = ConcurrentHashMultiset.create();
 
   private volatile Optional<Task> retries = Optional.empty();
 
@@ -375,6 +380,16 @@ public final class ZeppelinNotes implements LocalNotes {
     }
   }
 
+  /** Lets a note count as running during long work, so that it stays on this server. */
+  public void whileBusy(String noteId, OwnerAction work) throws IOException {
+    busy.add(noteId);
+    try {
+      work.run();
+    } finally {
+      busy.remove(noteId);
+    }
+  }
+
   @Override
   public boolean idle(String noteId) {
     return !recovery.get().hasRun(noteId) && canLeave(noteId);
@@ -382,7 +397,7 @@ public final class ZeppelinNotes implements LocalNotes {
 
   @Override
   public boolean canLeave(String noteId) {
-    if (recovery.get().drives(noteId)) {
+    if (busy.contains(noteId) || recovery.get().drives(noteId)) {
       return false;
     }
     try {
