@@ -182,6 +182,9 @@ public class AuditCases {
     }
     assertEquals(200, ann.call(2, "GET", "/notebook/export/" + third, null).statusCode());
     ann.delete(2, "/notebook/" + third);
+    ann.delete(2, "/cluster/removed/" + note);
+    ann.post(2, "/cluster/removed/restore", Map.of("folder", "/team"));
+    ann.delete(2, "/notebook/" + other);
     assertLines(
         "2 ann note.permissions ok PUT notebook/N/permissions N [ann] [ann] [ann] [ann,bob] /team/a",
         "2 bob note.remove refused DELETE notebook/N N /team/a",
@@ -195,7 +198,11 @@ public class AuditCases {
         "2 ann trash.empty ok EMPTY_TRASH [N]",
         "2 ann folder.remove ok REMOVE_FOLDER [M] team",
         "2 ann note.export ok GET notebook/export/O O /c",
-        "2 ann note.remove ok DELETE notebook/O O /c");
+        "2 ann note.remove ok DELETE notebook/O O /c",
+        "2 ann note.purge ok DELETE cluster/removed/N N",
+        "2 ann note.restore ok POST cluster/removed/restore M /team/b",
+        "2 ann folder.restore ok POST cluster/removed/restore /team",
+        "2 ann note.remove ok DELETE notebook/M M /team/b");
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -315,6 +316,33 @@ public class HistoryCases {
       assertHas(view(page, note, before.get(0)), "echo 198");
     }
     bob.delete(2, "/cluster/history/" + note + "/all");
+  }
+
+  @Test
+  public void aFolderComesBackFromTheEmptiedTrashForItsOwner() throws Exception {
+    Map<String, String> paths = new HashMap<>();
+    for (int i = 0; i < 20; i++) {
+      String path = "emptied/" + i % 2 + "/note" + i;
+      String note = bob.note(1 + i % 3, path, "%sample echo text" + i);
+      bob.permit(2, note, List.of("bob"));
+      paths.put(note, "/" + path);
+    }
+    try (Browser page = Browser.connect(bob, 2)) {
+      page.say("MOVE_FOLDER_TO_TRASH", Map.of("id", "emptied"));
+      bob.await("the trash", () -> bob.notePaths(2), all -> !all.containsValue("/emptied/0/note0"));
+      page.say("EMPTY_TRASH", Map.of());
+      bob.awaitBody(1, "/cluster/removed?filter=/emptied/", "note19");
+    }
+    String restore = "/cluster/removed/restore";
+    assertEquals(404, ann.call(1, "POST", restore, Map.of("folder", "/emptied")).statusCode());
+    assertHas(bob.post(2, restore, Map.of("folder", "/emptied/0")), "/emptied/0/note18");
+    assertHas(command("removed", "--restore-folder", "/emptied"), "Restored 10 notes.");
+    assertTrue(bob.notePaths(3).entrySet().containsAll(paths.entrySet()));
+    for (Map.Entry<String, String> note : paths.entrySet()) {
+      String path = "/notebook/" + note.getKey();
+      assertHas(bob.get(1, path), note.getValue().replaceAll(".*/note", "echo text"));
+      assertEquals(403, ann.call(1, "GET", path, null).statusCode());
+    }
   }
 
   @Test

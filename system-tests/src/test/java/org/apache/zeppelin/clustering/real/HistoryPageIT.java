@@ -48,6 +48,7 @@ public class HistoryPageIT {
       paragraph();
       removedNote();
       purge();
+      removedFolder();
     }
   }
 
@@ -140,6 +141,21 @@ public class HistoryPageIT {
     picture("purged");
     click("dialog button", "Close");
     bob.awaitBody(1, "/cluster/history/" + note, "\"versions\":[]");
+  }
+
+  private void removedFolder() throws Exception {
+    for (String path : List.of("Drafts/Plan", "Drafts/Old/Costs")) {
+      bob.delete(1, "/notebook/" + bob.note(1, path));
+    }
+    open("/api/cluster/console/#removed");
+    click("#list button", "Restore a folder");
+    browser.run(
+        "return document.querySelector('dialog input').value ="
+            + " document.querySelector('dialog option[value=\"/Drafts\"]').value");
+    picture("folder");
+    click("dialog button", "Restore the folder");
+    awaitText("Restored 2 notes.");
+    bob.await("the notes", () -> bob.notePaths(1), all -> all.containsValue("/Drafts/Old/Costs"));
   }
 
   private int owner() throws Exception {

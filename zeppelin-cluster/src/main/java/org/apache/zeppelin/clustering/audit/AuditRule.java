@@ -70,6 +70,7 @@ public final class AuditRule {
           logged("folder.remove", "REMOVE_FOLDER", "folder=id"),
           logged("folder.trash", "MOVE_FOLDER_TO_TRASH", "folder=id"),
           logged("folder.restore", "RESTORE_FOLDER", "folder=id"),
+          logged("folder.restore", "POST cluster/removed/restore", "folder"),
           logged("folder.rename", "FOLDER_RENAME", "folder=id", "to=name"),
           logged("trash.empty", "EMPTY_TRASH"),
           logged("trash.restore", "RESTORE_ALL"),

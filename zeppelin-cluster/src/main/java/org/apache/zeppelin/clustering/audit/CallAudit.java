@@ -13,7 +13,8 @@ import org.apache.zeppelin.clustering.web.NoteRequests;
 
 /**
  * Follows one HTTP request through Shiro and the REST API, and writes its lines: those of logins
- * and logouts, and at most one for the call itself. For one thread at a time.
+ * and logouts, those of the notes of a restored folder, and at most one for the call itself. For
+ * one thread at a time.
  *
  * <p>A call that waits for a run can take hours, or outlive this server. So the note's owner writes
  * its line before the run, in {@link #admitted}.
@@ -25,6 +26,7 @@ public final class CallAudit {
   private final Map<String, String> client;
   private String request;
   private String path;
+  private String caller;
   private AuditRule rule;
 
   /** Null when it is written, or must not be. */
@@ -51,6 +53,7 @@ public final class CallAudit {
   /** The query and matrix parameters stay out of the line: they can contain codes and sessions. */
   private void describe(String newPath, String user) {
     path = newPath;
+    caller = user;
     String[] parts = NoteRequests.parts(path);
     request = method + " " + String.join("/", parts);
     rule = AuditRule.ofCall(request);
@@ -106,6 +109,16 @@ public final class CallAudit {
   /** Called before the answer to the request that has created this API token. */
   public void tokenCreated(String tokenId) {
     line.with("token", tokenId);
+  }
+
+  /**
+   * Writes the line of one note of a folder that the request restores.
+   *
+   * @param certain false if the note may not be back
+   */
+  public void noteRestored(String noteId, boolean certain) {
+    AuditLine note = withClient(log.begin("note.restore", caller).with("request", request));
+    log.write(note.with("note", noteId), certain ? Outcome.OK : Outcome.UNKNOWN);
   }
 
   public void loggedOut(String user) {

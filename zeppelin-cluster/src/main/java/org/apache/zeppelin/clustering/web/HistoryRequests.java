@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -42,6 +43,7 @@ public final class HistoryRequests {
   private final Supplier<Notes> member;
   private final Permitted permitted;
   private final Predicate<Set<String>> ownsAll;
+  private final BiConsumer<String, Boolean> audit;
 
   /** The own storage, from any server. */
   public interface Notes {
@@ -56,23 +58,31 @@ public final class HistoryRequests {
 
     RecycleBin recycleBin();
 
-    /** The message of an error is a clause. */
-    void restore(Row<RemovedEntry> note) throws IOException;
+    /**
+     * Restores a few notes at the same time. The messages of errors are clauses.
+     *
+     * @return by id, why a note may not be back
+     * @throws IOException if this server cannot claim notes
+     */
+    Map<String, IOException> restore(List<Row<RemovedEntry>> removed) throws IOException;
   }
 
   /**
    * @param member waits until this server has joined
    * @param ownsAll whether a user with this name and these roles owns every note
+   * @param audit gets the id of each note of a restored folder, and whether it is certainly back
    */
   public HistoryRequests(
       Metadata metadata,
       Supplier<Notes> member,
       Permitted permitted,
-      Predicate<Set<String>> ownsAll) {
+      Predicate<Set<String>> ownsAll,
+      BiConsumer<String, Boolean> audit) {
     this.metadata = metadata;
     this.member = member;
     this.permitted = permitted;
     this.ownsAll = ownsAll;
+    this.audit = audit;
   }
 
   private Notes notes() {
@@ -187,12 +197,36 @@ public final class HistoryRequests {
       return notRemoved(request);
     }
     try {
-      notes.restore(note.get());
+      IOException failure = notes.restore(List.of(note.get())).get(note.get().id());
+      if (failure != null) {
+        throw failure;
+      }
     } catch (IOException e) {
       throw new IOException("The note may not be back yet: " + e.getMessage(), e);
     }
     String path = metadata.latest().notes().path(request.part(0)).orElse("");
     return Outcome.done("The note is back as " + path, note(request.part(0), path));
+  }
+
+  /** The root must be given as a slash, so that a script with an empty name restores nothing. */
+  Outcome restoreFolder(Request request) {
+    String given = request.body().text("folder", "");
+    if (given.isBlank()) {
+      return Outcome.invalid("Give the path of a folder, or / for all your removed notes");
+    }
+    Notes notes = notes();
+    FolderRestore restore =
+        new FolderRestore(metadata, notes, ownedBy(request, notes.recycleBin()), audit);
+    return restore
+        .run(NoteTree.folder(given))
+        .orElseGet(
+            () ->
+                Outcome.missing(
+                    "The folder "
+                        + given
+                        + " has no removed notes that user "
+                        + request.asker.name()
+                        + " owns"));
   }
 
   Outcome purgeRemoved(Request request) {
@@ -233,7 +267,7 @@ public final class HistoryRequests {
             + " owns");
   }
 
-  private static JsonObject note(String noteId, String path) {
+  static JsonObject note(String noteId, String path) {
     JsonObject note = new JsonObject();
     note.addProperty("id", noteId);
     note.addProperty("path", path);

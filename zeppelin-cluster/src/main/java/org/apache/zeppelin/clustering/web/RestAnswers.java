@@ -139,6 +139,7 @@ public final class RestAnswers {
     add("GET", "history/{note}", USERS, r -> history.versions(r));
     add("DELETE", "history/{note}/{version}", USERS, r -> history.purge(r));
     add("GET", "removed", USERS, r -> history.removed(r));
+    add("POST", "removed/restore", USERS, r -> history.restoreFolder(r));
     add("POST", "removed/{note}/restore", USERS, r -> history.restore(r));
     add("DELETE", "removed/{note}", USERS, r -> history.purgeRemoved(r));
 

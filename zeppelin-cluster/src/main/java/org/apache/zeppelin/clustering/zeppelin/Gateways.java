@@ -221,7 +221,11 @@ final class Gateways implements AutoCloseable {
                 homes,
                 new OutsideRequests(services.metadata()),
                 new HistoryRequests(
-                    services.metadata(), () -> joined.await().history(), rights::allowed, ownsAll),
+                    services.metadata(),
+                    () -> joined.await().history(),
+                    rights::allowed,
+                    ownsAll,
+                    audit::noteRestored),
                 new Rights(services.stricter()::adminRoles),
                 settings.securityWarning().orElse("")),
             new RequestBodies(

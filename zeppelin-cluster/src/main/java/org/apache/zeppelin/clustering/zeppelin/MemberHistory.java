@@ -3,12 +3,17 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -29,6 +34,7 @@ import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.RecycleBin;
 import org.apache.zeppelin.clustering.storage.UnsavedFiles;
 import org.apache.zeppelin.clustering.storage.UnsavedText;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.HistoryRequests;
 import org.apache.zeppelin.clustering.zeppelin.access.VisibleVersions;
 import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
@@ -237,13 +243,46 @@ final class MemberHistory implements HistoryRequests.Notes {
   }
 
   @Override
-  public void restore(Row<RemovedEntry> note) throws IOException {
-    // This server can still have the removed note in its list, and its former claim.
+  public Map<String, IOException> restore(List<Row<RemovedEntry>> removed) throws IOException {
+    // This server can still have a removed note in its list, and its former claim.
     notes.follower.catchUp();
     notes.open.releaser().releaseGone();
-    if (!write(note.id(), claim -> storage.recycleBin().restore(note, claim))) {
-      throw new IOException("another server is using it. Try again");
+    Map<String, Row<RemovedEntry>> byId = Maps.uniqueIndex(removed, Row::id);
+    Map<String, IOException> failures = new ConcurrentHashMap<>();
+    List<String> claimed =
+        notes
+            .open
+            .claimer()
+            .whileUnused(
+                byId.keySet(), ids -> restoreClaimed(Lists.transform(ids, byId::get), failures));
+    for (String noteId : Sets.difference(byId.keySet(), Set.copyOf(claimed))) {
+      failures.put(noteId, new IOException("another server is using it. Try again"));
     }
     notes.follower.catchUp();
+    return failures;
+  }
+
+  /** Restores the notes at the same time, so that their commits share log entries. */
+  private void restoreClaimed(List<Row<RemovedEntry>> removed, Map<String, IOException> failures)
+      throws IOException {
+    // All have the same claim.
+    notes
+        .open
+        .writer()
+        .write(
+            removed.get(0).id(),
+            claim ->
+                DaemonThreads.forEach(
+                    "cluster-restore",
+                    removed,
+                    note -> {
+                      try {
+                        storage.recycleBin().restore(note, claim);
+                      } catch (IOException e) {
+                        failures.put(note.id(), e);
+                      } catch (RuntimeException | OutOfMemoryError e) {
+                        failures.put(note.id(), new IOException(e.getMessage(), e));
+                      }
+                    }));
   }
 }

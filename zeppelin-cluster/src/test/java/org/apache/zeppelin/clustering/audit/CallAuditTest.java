@@ -222,4 +222,16 @@ public class CallAuditTest {
         "ann note.purge ok DELETE cluster/removed/R R 200",
         "ann note.restore ok POST cluster/removed/R/restore R 200");
   }
+
+  @Test
+  public void aRestoredFolderHasALineForEachNote() throws IOException {
+    CallAudit call = passed("POST", "cluster/removed/restore", "{'folder':'/'}");
+    call.noteRestored("N", true);
+    call.noteRestored("R", false);
+    call.answered(500, true);
+    assertLines(
+        "ann note.restore ok POST cluster/removed/restore N /a",
+        "ann note.restore unknown POST cluster/removed/restore R",
+        "ann folder.restore unknown POST cluster/removed/restore / 500");
+  }
 }

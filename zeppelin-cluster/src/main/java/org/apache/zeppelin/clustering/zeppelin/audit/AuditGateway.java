@@ -144,6 +144,11 @@ public final class AuditGateway implements ClusterAudit, HttpChannel.Listener {
     call(() -> null).ifPresent(call -> call.tokenCreated(tokenId));
   }
 
+  /** See {@link CallAudit#noteRestored}; for the calling thread's request. */
+  public void noteRestored(String noteId, boolean certain) {
+    call(() -> null).ifPresent(call -> call.noteRestored(noteId, certain));
+  }
+
   @Override
   public void passed(String path, ClusterRest.Asker asker, byte[] body) {
     Optional<CallAudit> call = call(asker::name);

@@ -14,6 +14,13 @@ import {ago, duration, untilThen} from './words.js';
 const COLUMNS = ['Note', 'Removed', 'Kept for', ''];
 
 /**
+ * The folders of these notes, and all above them.
+ * @param {RemovedNote[]} notes
+ */
+const folders = notes => [...new Set(notes.flatMap(note =>
+  [...note.path.matchAll(/\//g)].map(slash => note.path.slice(0, slash.index) || '/')))].sort();
+
+/**
  * Keeps the answer of the server for the tab.
  * @param {() => void} changed called when there is something new to show
  */
@@ -56,6 +63,18 @@ export function removed(changed) {
       .then(({body}) => ({message: ['The note ', noteLink(body), ' is back.']}))
   }, load);
 
+  const restoreFolder = () => ask({
+    title: 'Restore a folder',
+    lines: ['All your removed notes in it and in its subfolders come back, with their permissions and their history. The folder / has all of them.',
+      'Schedules stay off until somebody sets them again.'],
+    content: h('label', null, 'Path of the folder',
+      h('input', {class: 'field', name: 'folder', list: 'folders', required: true, autocomplete: 'off'}),
+      h('datalist', {id: 'folders'}, folders(answer?.notes ?? []).map(value => h('option', {value})))),
+    yes: 'Restore the folder',
+    send: (/** @type {FormData} */ form) => call('POST', 'removed/restore', {folder: String(form.get('folder'))})
+      .then(({message}) => ({message: `${message}.`}))
+  }, load);
+
   /** @param {RemovedNote} note */
   const remove = note => ask({
     title: `Delete ${note.path} for good?`,
@@ -86,7 +105,8 @@ export function removed(changed) {
         table('removed', COLUMNS, limit(sorted('removed', COLUMNS, rows))),
         rest(filtered ? rows : {length: answer.matching}, answer.keptMillis > 0
           ? `You own no note that was removed in the last ${duration(answer.keptMillis / 1000)}.`
-          : 'This cluster keeps no removed notes.'))
+          : 'This cluster keeps no removed notes.'),
+        works && answer.matching > 0 && h('p', {class: 'more'}, action('Restore a folder', restoreFolder)))
     ];
   }
 
