@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.cli.client.Json;
 import org.apache.zeppelin.clustering.words.Words;
 
@@ -91,14 +92,17 @@ final class RollingRestart {
     if (server.isEmpty()) {
       return fail("is no longer a member of the cluster");
     }
-    Set<String> onMachine =
-        processes.stream()
-            .filter(each -> each.get("machine").text().equals(current))
-            .map(each -> each.get("interpreterGroupId").text() + " " + each.get("pid").text())
-            .collect(Collectors.toSet());
     return phase == Phase.EMPTY
-        ? emptied(server.get(), onMachine)
-        : returned(server.get(), servers, onMachine);
+        ? emptied(
+            server.get(),
+            names(processes.stream().filter(each -> each.get("machine").text().equals(current))))
+        : returned(server.get(), servers, names(processes.stream()));
+  }
+
+  private static Set<String> names(Stream<Json> processes) {
+    return processes
+        .map(each -> each.get("interpreterGroupId").text() + " " + each.get("pid").text())
+        .collect(Collectors.toSet());
   }
 
   private Step choose(List<Json> servers) {
@@ -152,7 +156,7 @@ final class RollingRestart {
     return new Step(Kind.RESTART, current, "");
   }
 
-  private Step returned(Json server, List<Json> servers, Set<String> onMachine) {
+  private Step returned(Json server, List<Json> servers, Set<String> running) {
     boolean same = server.get("startTime").text().equals(formerStart);
     if (!isOnline(server)) {
       return waiting(
@@ -169,7 +173,7 @@ final class RollingRestart {
     left.remove(current);
     if (effect == Effect.UNKNOWN
         && !formerProcesses.isEmpty()
-        && Collections.disjoint(formerProcesses, onMachine)) {
+        && Collections.disjoint(formerProcesses, running)) {
       return fail(
           "is restarted, but has lost all interpreter processes of its machine, with their"
               + " variables and running paragraphs. If the command ends them, as a reboot does, add"

@@ -31,13 +31,38 @@ public class RollingRestartTest {
   }
 
   private Step next(String... servers) {
-    String text = "[" + String.join(",", servers) + "]";
-    return restart.next(Json.parse(text.replace('\'', '"')).items(), List.of());
+    return restart.next(items("[" + String.join(",", servers) + "]"), List.of());
   }
 
   private void expect(Kind kind, String server, Step step) {
     assertEquals(step.text, kind, step.kind);
     assertEquals(server, step.server);
+  }
+
+  /** Of several servers on one machine, any can count as the machine of a process. */
+  @Test
+  public void aProcessThatAnotherServerReportsIsNotLost() {
+    String others = server("b", "ONLINE", 1) + "," + server("c", "ONLINE", 1);
+    expect(Kind.DRAIN, "a:1", next(server("a", "ONLINE", 1), others));
+    expect(Kind.RESTART, "a:1", withProcessOn("a", server("a", "DRAINING", 1, EMPTY), others));
+    expect(Kind.DRAIN, "b:1", withProcessOn("b", server("a", "ONLINE", 2), others));
+  }
+
+  @Test
+  public void aRestartThatEndsTheProcessesFails() {
+    String others = server("b", "ONLINE", 1) + "," + server("c", "ONLINE", 1);
+    expect(Kind.DRAIN, "a:1", next(server("a", "ONLINE", 1), others));
+    expect(Kind.RESTART, "a:1", withProcessOn("a", server("a", "DRAINING", 1, EMPTY), others));
+    expect(Kind.FAIL, "a:1", next(server("a", "ONLINE", 2), others));
+  }
+
+  private Step withProcessOn(String machine, String... servers) {
+    String process = "[{'interpreterGroupId':'sh','pid':7,'machine':'" + machine + ":1'}]";
+    return restart.next(items("[" + String.join(",", servers) + "]"), items(process));
+  }
+
+  private static List<Json> items(String text) {
+    return Json.parse(text.replace('\'', '"')).items();
   }
 
   /** Restarts one server of three without a problem. */
