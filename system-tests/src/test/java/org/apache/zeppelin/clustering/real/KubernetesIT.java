@@ -338,14 +338,14 @@ public class KubernetesIT {
     assertHas(node.log(node.pod(4)), "its data were moved to /data/server.removed-");
     node.type("kubectl exec zeppelin-3 -- sh -c 'ls /data/server.removed-*/member'");
     checkNotes(4);
-    scaleFromFourToTwoByHand();
     assertEquals(staying, uids(2));
+    scaleFromFourToOneByHand();
   }
 
-  /** At least one of the two pods has to wait until a member is removed. */
-  private static void scaleFromFourToTwoByHand() throws Exception {
-    List<JsonObject> surplus = node.servers().subList(2, 4);
-    node.type("kubectl scale statefulset zeppelin --replicas=2");
+  /** The first three pods vote, so the second or the third has to wait for the other's return. */
+  private static void scaleFromFourToOneByHand() throws Exception {
+    List<JsonObject> surplus = node.servers().subList(1, 3);
+    node.type("kubectl scale statefulset zeppelin --replicas=1");
     int stopping = 0;
     for (JsonObject pod : surplus) {
       String log = awaitLog(pod, "no majority of the voters would|Server can be stopped");
@@ -361,8 +361,8 @@ public class KubernetesIT {
 
   /** A change of a pod makes the kubelet update its files, which it otherwise does each minute. */
   private static void passOnTheMembers() throws IOException, InterruptedException {
-    node.type("kubectl annotate pods --overwrite zeppelin-{0,1} changed=" + UUID.randomUUID());
-    node.rig.attempt("kubectl annotate pods --overwrite zeppelin-2 changed=" + UUID.randomUUID());
+    // A pod may be missing at this moment. Its successor starts with the new list.
+    node.rig.attempt("kubectl annotate pods --overwrite --all changed=" + UUID.randomUUID());
   }
 
   /**
