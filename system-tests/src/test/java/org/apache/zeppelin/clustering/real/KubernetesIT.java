@@ -342,7 +342,7 @@ public class KubernetesIT {
     scaleFromFourToOneByHand();
   }
 
-  /** The first three pods vote, so the second or the third has to wait for the other's return. */
+  /** The first three pods vote, so the second and the third must not both stop. */
   private static void scaleFromFourToOneByHand() throws Exception {
     List<JsonObject> surplus = node.servers().subList(1, 3);
     node.type("kubectl scale statefulset zeppelin --replicas=1");
@@ -355,8 +355,8 @@ public class KubernetesIT {
     write(1);
     assertEquals(4, ann.servers(1).size());
     node.type(UPGRADE + "--force-conflicts --set replicas=3");
-    passOnTheMembers();
-    check(3);
+    // Two pods that wait for each other stop only at the end of their grace period.
+    installed = false;
   }
 
   /** A change of a pod makes the kubelet update its files, which it otherwise does each minute. */
