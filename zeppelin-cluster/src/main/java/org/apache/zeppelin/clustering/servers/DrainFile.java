@@ -41,6 +41,9 @@ public final class DrainFile implements Runnable {
   private String reported = "";
   private volatile boolean leaving;
 
+  /** True if the last attempt has reached no leader. */
+  private boolean unanswered;
+
   /**
    * @param member false before this server has joined the cluster, and after it has left
    * @param lead makes a voter the leader
@@ -93,14 +96,17 @@ public final class DrainFile implements Runnable {
     if (!member.getAsBoolean() || !metadata.status().majority()) {
       return Optional.empty();
     }
+    boolean again = unanswered;
+    unanswered = false;
     try {
       return prepare(leaving || word.equalsIgnoreCase("restart") ? Drain.RESTART : Drain.STAY);
     } catch (MetadataUnavailableException e) {
-      // The request has waited for an election. Servers that answer polls on open connections
-      // cannot elect a leader when their names have gone, as after "helm uninstall".
-      if (metadata.status().leader().isEmpty()) {
+      // After "helm uninstall", the names of the servers have gone. They still answer polls on open
+      // connections, but elect no leader, or one that cannot confirm a read.
+      if (again || metadata.status().leader().isEmpty()) {
         return Optional.empty();
       }
+      unanswered = true;
       throw e;
     }
   }

@@ -148,6 +148,20 @@ public class DrainFileTest {
     assertTrue(mayStop("a", "stay"));
   }
 
+  /** They can even elect a leader, which then cannot confirm a read. */
+  @Test
+  public void aLeaderThatAnswersNoReadDelaysAServerOnlyOnce() throws IOException {
+    doThrow(new MetadataUnavailableException("no leader answered", List.of(), null))
+        .when(servers)
+        .list();
+    Path file = Files.writeString(folder.getRoot().toPath().resolve("stop"), "stay");
+    DrainFile drain = new DrainFile(file, metadata, servers, () -> true, leaders::add);
+    drain.run();
+    assertTrue(Files.exists(file));
+    drain.run();
+    assertFalse(Files.exists(file));
+  }
+
   @Test
   public void aServerThatLeavesStopsAfterItsRemovalAndLetsAnotherOneLead() throws IOException {
     assertFalse(mayStop("a", "leave\n"));
