@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -18,12 +19,18 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
  */
 final class LeaderConfirmation {
 
+  /** More than a busy voter needs to answer. After this time the other voters are asked, too. */
+  private static final long OTHERS_MILLIS = 15;
+
+  /** Short compared with a lease, and long enough not to flood a crashed voter with connections. */
+  private static final long AGAIN_MILLIS = 200;
+
   private final String self;
   private final LongSupplier leadingTerm;
   private final LongSupplier committed;
   private final Supplier<List<Set<String>>> electorates;
   private final Function<String, CompletableFuture<Long>> termOf;
-  private final Function<Runnable, Future<?>> later;
+  private final BiFunction<Runnable, Long, Future<?>> later;
   private final PeerRanking order = new PeerRanking();
 
   /**
@@ -34,7 +41,7 @@ final class LeaderConfirmation {
    * @param electorates the voters; during a membership change also the previous voters, as a second
    *     set
    * @param termOf asks a voter for its term; does not block
-   * @param later runs a task after the time in which voters normally answer
+   * @param later runs a task after so many milliseconds
    */
   LeaderConfirmation(
       String self,
@@ -42,7 +49,7 @@ final class LeaderConfirmation {
       LongSupplier committed,
       Supplier<List<Set<String>>> electorates,
       Function<String, CompletableFuture<Long>> termOf,
-      Function<Runnable, Future<?>> later) {
+      BiFunction<Runnable, Long, Future<?>> later) {
     this.self = self;
     this.leadingTerm = leadingTerm;
     this.committed = committed;
@@ -91,7 +98,8 @@ final class LeaderConfirmation {
 
   /**
    * One round. It asks as few voters as can confirm the term, and the others if one of these fails
-   * or is late.
+   * or is late. A voter that has failed is asked again until the round ends: its connection may
+   * only have been replaced, and the others may be silent until their timeout.
    */
   private final class Asking {
 
@@ -113,8 +121,14 @@ final class LeaderConfirmation {
     void begin() {
       settle(round.verdict());
       ask(round.enough(voters).size());
-      if (!confirmed.isDone() && asked < voters.size()) {
-        Future<?> timer = later.apply(this::waitedLong);
+      if (asked < voters.size()) {
+        whileOpen(this::waitedLong, OTHERS_MILLIS);
+      }
+    }
+
+    private void whileOpen(Runnable task, long afterMillis) {
+      if (!confirmed.isDone()) {
+        Future<?> timer = later.apply(task, afterMillis);
         confirmed.whenComplete((read, failure) -> timer.cancel(false));
       }
     }
@@ -126,7 +140,11 @@ final class LeaderConfirmation {
         asked += next.size();
         unanswered.addAll(next);
       }
-      for (String voter : next) {
+      next.forEach(this::ask);
+    }
+
+    private void ask(String voter) {
+      if (!confirmed.isDone()) {
         termOf.apply(voter).whenComplete((answer, failure) -> heard(voter, answer, failure));
       }
     }
@@ -141,6 +159,7 @@ final class LeaderConfirmation {
       if (failure != null) {
         order.late(voter);
         askTheOthers();
+        whileOpen(() -> ask(voter), AGAIN_MILLIS);
       }
     }
 

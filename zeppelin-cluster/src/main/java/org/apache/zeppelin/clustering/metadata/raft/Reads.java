@@ -33,9 +33,6 @@ final class Reads {
    */
   private static final long NUDGE_MILLIS = 4;
 
-  /** More than a busy voter needs to answer. After this time the other voters are asked, too. */
-  private static final long OTHERS_MILLIS = 15;
-
   /**
    * How long queries that are not urgent are collected, which limits them to five rounds a second.
    * They are heartbeats of servers, whose leases start before the query. The time is a quarter of
@@ -191,9 +188,9 @@ final class Reads {
     return answer;
   }
 
-  private Future<?> afterAWhile(Runnable task) {
+  private Future<?> afterAWhile(Runnable task, long millis) {
     try {
-      return clock.schedule(task, OTHERS_MILLIS, TimeUnit.MILLISECONDS);
+      return clock.schedule(task, millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       LOG.debug("Closed, no other voters asked", e);
       return CompletableFuture.completedFuture(null);

@@ -63,6 +63,7 @@ final class TermRound {
       later = true;
     } else {
       agreed.add(voter);
+      lost.remove(voter);
     }
     return verdict();
   }

@@ -32,7 +32,7 @@ public class LeaderConfirmationTest {
           () -> committed,
           () -> List.of(voters),
           voter -> asked.computeIfAbsent(voter, v -> new CompletableFuture<>()),
-          task -> {
+          (task, millis) -> {
             whenItTakesLong.add(task);
             timer = new CompletableFuture<Void>();
             return timer;
@@ -84,6 +84,36 @@ public class LeaderConfirmationTest {
     asked.clear();
     confirmation.confirm();
     assertEquals("the failed voter is asked last", Set.of("b", "d"), asked.keySet());
+  }
+
+  @Test
+  public void asksAVoterAgainInsteadOfWaitingForASilentOne() {
+    CompletableFuture<Long> confirmed = confirmation.confirm();
+    for (int failures = 0; failures < 3; failures++) {
+      asked.remove("b").completeExceptionally(new IllegalStateException("connection replaced"));
+      assertEquals("only after a pause", Set.of("c"), asked.keySet());
+      passTime();
+      assertEquals(Set.of("b", "c"), asked.keySet());
+    }
+    asked.get("b").complete(7L);
+    assertEquals(100, (long) confirmed.getNow(0L));
+  }
+
+  @Test
+  public void asksNoVoterAgainAfterTheEndOfTheRound() {
+    CompletableFuture<Long> confirmed = confirmation.confirm();
+    asked.remove("b").completeExceptionally(new IllegalStateException("gone"));
+    asked.remove("c").completeExceptionally(new IllegalStateException("timeout"));
+    assertFails(confirmed);
+    passTime();
+    assertEquals(Set.of(), asked.keySet());
+    assertEquals(List.of(), whenItTakesLong);
+  }
+
+  private void passTime() {
+    List<Runnable> due = List.copyOf(whenItTakesLong);
+    whenItTakesLong.clear();
+    due.forEach(Runnable::run);
   }
 
   @Test
