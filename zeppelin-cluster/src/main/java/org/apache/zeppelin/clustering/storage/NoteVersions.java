@@ -215,9 +215,8 @@ public final class NoteVersions {
       if (!with.contains(Schema.PERMISSIONS.put(noteId, rights))
           && !metadata.local().value(Schema.PERMISSIONS, noteId).equals(Optional.of(rights))) {
         // Other users would get the history.
-        LOG.warn(
-            "Removed note deleted, a note with other permissions takes its id note={}", noteId);
-        return null;
+        throw new IOException(
+            "a removed note has its id, and other permissions. Bring that note back, or purge it");
       }
       return historyOf(noteId, claim, removed.get().value().getContent(), with);
     };

@@ -222,12 +222,14 @@ public class NoteVersionsTest {
   }
 
   @Test
-  public void aNoteWithTheSameIdAndOtherPermissionsGetsNoHistory() throws IOException {
+  public void aNoteWithOtherPermissionsDoesNotReplaceARemovedOne() throws IOException {
     note.name("named");
     note.metadata.setOwners(ID, "bob");
     note.remove();
-    note.create("/file", "of ann");
-    assertEquals(List.of(), note.shown());
+    IOException refusal = assertThrows(IOException.class, () -> note.create("/file", "of ann"));
+    assertTrue(refusal.getMessage(), refusal.getMessage().contains("removed note"));
+    assertEquals(Map.of(), note.metadata.paths());
+    assertEquals(List.of("bob"), note.removed().orElseThrow().value().getPermission().getOwners());
   }
 
   @Test
