@@ -34,10 +34,10 @@ import org.apache.zeppelin.clustering.storage.RecycleBin;
  */
 public final class HistoryRequests {
   private static final String REACH =
-      ". Within two minutes, no running server has this in its data. It can remain in the present"
-          + " note, in Zeppelin's log files, which have texts from REST calls and the output of"
-          + " failed paragraphs, and in running interpreters, backups, clones, exported files, the Git"
-          + " mirror and the earlier versions of a bucket";
+      ". Within two minutes, no running server has this in its data. It can remain in a note that"
+          + " still has the text, in Zeppelin's log files, which have texts from REST calls and the"
+          + " output of failed paragraphs, and in running interpreters, backups, clones, exported"
+          + " files, the Git mirror and the earlier versions of a bucket";
 
   private final Metadata metadata;
   private final Supplier<Notes> member;

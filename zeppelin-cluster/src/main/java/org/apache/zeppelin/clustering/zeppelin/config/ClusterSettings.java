@@ -138,9 +138,10 @@ public final class ClusterSettings {
   /** Sentences about settings that do not have the effect that the administrator expects. */
   public List<String> problems() {
     List<String> problems = new ArrayList<>(new GivenSettings(zeppelin).problems());
+    String forProxy = ", or to " + zeppelin.getServerAddress() + " for a proxy on this machine.";
     hiddenWebPort()
         .filter(any -> isWebPortForgotten())
-        .ifPresent(sentence -> problems.add(sentence + "."));
+        .ifPresent(sentence -> problems.add(sentence + forProxy));
     storage.openChoice().ifPresent(problems::add);
     storage.ignoredCopy().ifPresent(problems::add);
     return problems;
@@ -155,9 +156,7 @@ public final class ClusterSettings {
                     + host
                     + ", so no user or load balancer on another machine reaches it. Set "
                     + WEB_ADDRESS
-                    + " to 0.0.0.0 after you have configured logins, or to "
-                    + host
-                    + " for a proxy on this machine");
+                    + " to 0.0.0.0 after you have configured logins");
   }
 
   /** True if the servers are on several machines, and nobody has chosen the address. */
