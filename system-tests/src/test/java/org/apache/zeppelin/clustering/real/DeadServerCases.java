@@ -68,19 +68,25 @@ public class DeadServerCases {
   public void aDeadWebPortAndAFullHeapEndTheirServers() throws Exception {
     String note = cluster.note(2, "kept", "%md saved before");
     String process = cluster.run(2, "%sample pid").success();
+    // A leader with a full heap could end the session of server 2, and with it its notes.
+    cluster.post(1, "/cluster/leader", Map.of("server", cluster.id(1)));
     long first = cluster.pid(1);
     long second = cluster.pid(2);
     long third = cluster.pid(3);
 
-    damage(second, FaultAgent.SELECTOR);
-    damage(third, FaultAgent.HEAP);
+    String unsaved = cluster.note(2, "unsaved", "%md saved before");
+    try (BlockedSaves saves = new BlockedSaves(cluster, SHARED.dir())) {
+      saves.pasteInto(unsaved);
+      damage(second, FaultAgent.SELECTOR);
+      damage(third, FaultAgent.HEAP);
 
-    cluster.await(
-        "the exits",
-        150,
-        1_000,
-        () -> "dead port runs: " + runs(second) + ", full heap runs: " + runs(third),
-        both -> !both.contains("true"));
+      cluster.await(
+          "the exits",
+          150,
+          1_000,
+          () -> "dead port runs: " + runs(second) + ", full heap runs: " + runs(third),
+          both -> !both.contains("true"));
+    }
     assertHas(cluster.log(2), "Zeppelin exits, and must be started again", "web port");
     assertEquals(first, cluster.pid(1));
     // These servers have no secret.
@@ -92,6 +98,8 @@ public class DeadServerCases {
     cluster.awaitOnline(2);
     cluster.awaitBody(1, "/notebook/" + note, "saved before");
     assertEquals(process, cluster.run(1, "%sample pid").success());
+    cluster.awaitBody(
+        1, "/cluster/history/" + unsaved, "Unsaved changes from the stop of " + cluster.id(2));
     // The log needs memory, so only the console is sure to get the reason.
     assertHas(
         Files.readString(SHARED.dir().resolve("n3/logs/console.log")),

@@ -9,13 +9,10 @@ import static org.junit.Assert.assertTrue;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -118,26 +115,16 @@ public class KeptHistoryCases {
         Map.of("name", "kept/unchanged", "paragraphs", List.of(Map.of("text", "%md only read")));
     String unchanged = bob.post(1, "/notebook/import", imported).getAsString();
     bob.await("the release", () -> ann.owner(2, unchanged), String::isEmpty);
-    // Too long for the log, so that its save needs the disks.
-    String paste = new BigInteger(1 << 18, new Random(1)).toString(16);
     Path unsaved = SHARED.dir().resolve("n2/raft/unsaved");
-    List<Path> blocked = new ArrayList<>();
-    try (Browser viewer = Browser.open(bob, 2, unchanged)) {
-      for (String each : List.of(note, purged)) {
-        String edit = "/notebook/" + each + "/paragraph/" + bob.paragraphIds(2, each).get(0);
-        block(each, 1, blocked);
-        block(each, 3, blocked);
-        assertEquals(500, bob.call(2, "PUT", edit, Map.of("text", paste)).statusCode());
-      }
+    try (BlockedSaves saves = new BlockedSaves(bob, SHARED.dir());
+        Browser viewer = Browser.open(bob, 2, unchanged)) {
+      saves.pasteInto(note);
+      saves.pasteInto(purged);
       assertEquals(bob.id(2), ann.owner(2, unchanged));
       bob.script("pause", "1");
       bob.script("pause", "3");
       bob.script("stop", "2");
     } finally {
-      for (Path folder : blocked) {
-        Files.delete(folder);
-        Files.move(aside(folder), folder);
-      }
       bob.script("resume", "1");
       bob.script("resume", "3");
     }
@@ -154,21 +141,9 @@ public class KeptHistoryCases {
     } finally {
       SHARED.startIfDown(2);
     }
-    assertNewest(note, "Unsaved changes from the stop of " + bob.id(2), paste);
-    assertFalse(bob.raw(1, "/notebook/" + note).contains(paste));
+    assertNewest(note, "Unsaved changes from the stop of " + bob.id(2), BlockedSaves.PASTE);
+    assertFalse(bob.raw(1, "/notebook/" + note).contains(BlockedSaves.PASTE));
     assertEquals(List.of(), versions(purged));
-  }
-
-  /** Puts a file in place of the folder of the note. */
-  private void block(String note, int server, List<Path> blocked) throws Exception {
-    Path folder = SHARED.dir().resolve("n" + server + "/raft/notes/" + note);
-    bob.await("the folder of the note", () -> Files.exists(folder), there -> there);
-    Files.move(folder, aside(folder));
-    blocked.add(Files.createFile(folder));
-  }
-
-  private static Path aside(Path folder) {
-    return folder.getParent().resolveSibling(folder.getFileName());
   }
 
   private static Set<String> notesIn(Path unsaved) {

@@ -174,12 +174,17 @@ final class ClusterMember implements MemberNotes.Later {
     make.remoteCopy(imports, new MemberCopy(notes, access, cron))
         .ifPresent(copy -> parts.add(copy, RemoteCopy::start, RemoteCopy::finish));
     // For the notes that were not released in time.
-    parts.onClose(() -> history.keepUnsaved(notes.saver.flushAll(LAST_SAVES_MILLIS)));
+    parts.onClose(this::keepUnsaved);
     parts.onClose(notes.open::leave);
     parts.onStart(() -> interpreters.stopIdle(noteRuns.coordinator()));
     parts.add(make.draining(interpreters, notes.open), Draining::start, Draining::close);
     parts.add(warming, Warming::start, Warming::close);
     parts.onStart(() -> join(make));
+  }
+
+  /** Saves all notes for the last time, or keeps their changes on this disk. Waits up to 10 s. */
+  void keepUnsaved() {
+    history.keepUnsaved(notes.saver.flushAll(LAST_SAVES_MILLIS));
   }
 
   /** Handles the calls of other servers, then opens the session. */

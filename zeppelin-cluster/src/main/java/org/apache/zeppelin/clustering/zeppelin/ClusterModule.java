@@ -84,7 +84,8 @@ public final class ClusterModule implements Cluster {
   private final Gateways gateways;
 
   private ClusterModule(ClusterSettings settings, ZeppelinRelease zeppelin, String release) {
-    this.services = parts.add(new ClusterServices(settings, release), ClusterServices::close);
+    this.services =
+        parts.add(new ClusterServices(settings, release, this::exit), ClusterServices::close);
     this.zeppelin = zeppelin;
     parts.onClose(() -> joined.present().ifPresent(ClusterMember::close));
     this.gateways = parts.add(new Gateways(services, zeppelin, joined), Gateways::close);
@@ -108,20 +109,21 @@ public final class ClusterModule implements Cluster {
       LOGGER.info("Lines that repeat are not limited: Zeppelin does not use Log4j 1", e);
     }
     try {
-      boolean first = services.start(ClusterModule::exit);
+      boolean first = services.start(Startup::refuse);
       Monitoring.publishReadiness(services);
       new ConfigurationCopy(services).keepLocal(first);
 
     } catch (RestartNeededException e) {
-      exit(e);
+      exit(e.getMessage());
     }
   }
 
-  private static void exit(RuntimeException cause) {
-    if (cause instanceof RestartNeededException) {
-      Startup.exitForRestart(cause.getMessage());
-    } else {
-      Startup.refuse(cause);
+  /** Ends the JVM for a restart, also if it lacks the memory to keep the unsaved changes. */
+  private void exit(String why) {
+    try {
+      joined.present().ifPresent(ClusterMember::keepUnsaved);
+    } finally {
+      Startup.exitForRestart(why);
     }
   }
 

@@ -26,7 +26,6 @@ import org.apache.zeppelin.clustering.health.Watchdog;
 import org.apache.zeppelin.clustering.health.WebPort;
 import org.apache.zeppelin.clustering.health.WebProbe;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
-import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.install.OutsideEdits;
@@ -37,7 +36,6 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.RestartNeededException;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.raft.RaftMetadata;
@@ -122,11 +120,17 @@ public final class ClusterServices {
   private volatile Executor webThreads = Runnable::run;
 
   private volatile Watchdog.Check webPort = () -> false;
-  private final Watchdog watchdog = new Watchdog(() -> webPort.fails(), Startup::exitForRestart);
+  private final Consumer<String> exit;
+  private final Watchdog watchdog;
 
   private volatile boolean joined;
 
-  public ClusterServices(ClusterSettings settings, String release) {
+  /**
+   * @param exit ends the JVM of a server that only a restart can help; gets the reason
+   */
+  public ClusterServices(ClusterSettings settings, String release, Consumer<String> exit) {
+    this.exit = exit;
+    this.watchdog = new Watchdog(() -> webPort.fails(), exit);
     this.settings = settings;
     this.config = settings.config();
     this.release = release;
@@ -295,7 +299,7 @@ public final class ClusterServices {
     OptionalInt stored = MetadataServer.storedFormat(settings.config().get(Settings.DIR));
     boolean first = stored.isEmpty();
     settings.storage().record();
-    metadataServer.onFailure(why -> refuse.accept(new RestartNeededException(why)));
+    metadataServer.onFailure(exit);
     metadataServer.start(directory.addTo(leader));
 
     metadata.watch(new LostServers(clients, this::lost));
@@ -327,7 +331,7 @@ public final class ClusterServices {
     }
     config
         .get(Settings.MEMBERS_FILE)
-        .ifPresent(file -> followMembersFile(new MembersFile(file), drainFile, refuse));
+        .ifPresent(file -> followMembersFile(new MembersFile(file), drainFile));
     // Zeppelin fails if another server creates it at the same moment, and reports other failures.
     settings.storage().usedDirectory().map(Path::toFile).ifPresent(File::mkdirs);
     // In the background: a server without a majority must start, and tell its users so.
@@ -347,8 +351,7 @@ public final class ClusterServices {
     return drain;
   }
 
-  private void followMembersFile(
-      MembersFile file, Optional<DrainFile> drain, Consumer<RuntimeException> refuse) {
+  private void followMembersFile(MembersFile file, Optional<DrainFile> drain) {
     ListedMembers listed =
         new ListedMembers(
             file,
@@ -360,7 +363,7 @@ public final class ClusterServices {
                 drain.filter(DrainFile::isLeaving).isPresent()
                     ? Optional.empty()
                     : metadataServer.problem(),
-            why -> refuse.accept(new RestartNeededException(why)));
+            exit);
     servers.reconciler().action("members-file", listed::run).every(1_000).wake();
   }
 

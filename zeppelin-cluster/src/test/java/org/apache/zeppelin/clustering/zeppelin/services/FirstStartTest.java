@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.junit.Assert;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -39,7 +40,7 @@ public class FirstStartTest {
     List<Integer> ports = FreePorts.some(2);
     Path cluster = home.newFolder("cluster").toPath();
     Files.writeString(cluster.resolve("raft"), "a file in place of the directory");
-    ClusterServices services = new ClusterServices(settings(ports), "test");
+    ClusterServices services = new ClusterServices(settings(ports), "test", Assert::fail);
     try {
       assertThrows(MetadataException.class, () -> services.start(refusal -> {}));
     } finally {
@@ -52,7 +53,8 @@ public class FirstStartTest {
 
   @Test(timeout = 60_000)
   public void theDirectoryOfNotesExistsBeforeZeppelinOpensIt() throws Exception {
-    ClusterServices services = new ClusterServices(settings(FreePorts.some(2)), "test");
+    ClusterServices services =
+        new ClusterServices(settings(FreePorts.some(2)), "test", Assert::fail);
     try {
       services.start(refusal -> {});
       assertTrue(Files.isDirectory(home.getRoot().toPath().resolve("notebook")));

@@ -40,6 +40,7 @@ import org.apache.zeppelin.clustering.zeppelin.config.StorageRefusedException;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
+import org.junit.Assert;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -114,7 +115,7 @@ public class ReleasedDataTest {
       assertThrows(StorageRefusedException.class, () -> settings("auto"));
     }
     ClusterSettings settings = settings(own ? "auto" : "own");
-    ClusterServices services = new ClusterServices(settings, "test");
+    ClusterServices services = new ClusterServices(settings, "test", Assert::fail);
     try {
       services.start(
           problem -> {
