@@ -155,11 +155,11 @@ public final class NotePlan {
         .ofRemoved(id)
         .filter(previous -> !previous.equals(permission))
         .isPresent()) {
-      // The history of a removed note passes only to a note with its permissions.
+      // The file would get the permissions of that note, although it must be locked.
       throw new IllegalArgumentException(
-          "The file would delete the removed note "
+          "The file would replace the removed note "
               + id
-              + " and its history. Restore or purge that note first, or give the file another id");
+              + ". Restore or purge that note first, or give the file another id");
     }
     if (FormerPermissions.isLock(permission)) {
       warnings.add(LOCKED);

@@ -202,7 +202,8 @@ public final class NoteVersions {
   }
 
   /**
-   * The first save of a note that was removed takes over its history, wherever the text comes from.
+   * The first save of a note that was removed takes over its history and its permissions, wherever
+   * the text comes from.
    */
   NoteTexts.ListUpdate inherit(String noteId, long claim) {
     return (last, with) -> {
@@ -214,9 +215,8 @@ public final class NoteVersions {
       PermissionEntry rights = removed.get().value().getPermission();
       if (!with.contains(Schema.PERMISSIONS.put(noteId, rights))
           && !metadata.local().value(Schema.PERMISSIONS, noteId).equals(Optional.of(rights))) {
-        // Other users would get the history.
-        throw new IOException(
-            "a removed note has its id, and other permissions. Bring that note back, or purge it");
+        // Other users would get the history. Names in lower case are other users, too.
+        with.add(Schema.PERMISSIONS.put(noteId, rights));
       }
       return historyOf(noteId, claim, removed.get().value().getContent(), with);
     };

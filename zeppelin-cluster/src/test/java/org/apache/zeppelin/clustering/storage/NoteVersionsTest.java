@@ -222,14 +222,16 @@ public class NoteVersionsTest {
   }
 
   @Test
-  public void aNoteWithOtherPermissionsDoesNotReplaceARemovedOne() throws IOException {
+  public void theHistoryOfARemovedNoteComesBackOnlyWithItsPermissions() throws IOException {
     note.name("named");
-    note.metadata.setOwners(ID, "bob");
+    note.metadata.setOwners(ID, "Ann");
     note.remove();
-    IOException refusal = assertThrows(IOException.class, () -> note.create("/file", "of ann"));
-    assertTrue(refusal.getMessage(), refusal.getMessage().contains("removed note"));
-    assertEquals(Map.of(), note.metadata.paths());
-    assertEquals(List.of("bob"), note.removed().orElseThrow().value().getPermission().getOwners());
+    // As an import with zeppelin.username.force.lowercase, this names the owner "ann".
+    note.create("/file", "of ann");
+    assertEquals(List.of("named: 0", "Before somebody removed the note: 0"), note.shown());
+    assertEquals(
+        List.of("Ann"),
+        note.metadata.local().value(Schema.PERMISSIONS, ID).orElseThrow().getOwners());
   }
 
   @Test

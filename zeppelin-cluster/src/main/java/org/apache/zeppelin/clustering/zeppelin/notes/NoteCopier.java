@@ -188,7 +188,8 @@ final class NoteCopier {
         boolean plain =
             content.note.isPresent()
                 && former.versions(noteId).isEmpty()
-                && !savedHistory.hasVersions(noteId);
+                && !savedHistory.hasVersions(noteId)
+                && !metadata.local().has(Schema.REMOVED_NOTES, noteId);
         (plain && content.bytes <= SMALL_BYTES ? small : single).add(content);
       }
     }

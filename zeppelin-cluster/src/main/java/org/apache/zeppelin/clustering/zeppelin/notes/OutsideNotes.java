@@ -131,8 +131,7 @@ public final class OutsideNotes implements CopiedNotes {
             .map(Permission::of)
             .filter(any -> !locked)
             .orElse(ReturnedNotes.lockedLike(original));
-    // The same text gets the same id. Other permissions would delete a removed note that began with
-    // it.
+    // The same text gets the same id, so this can be a removed note that began with it.
     member.permit(
         noteId, new ReturnedNotes(metadata.local(), true).ofRemoved(noteId).orElse(ofOriginal));
     add(note);

@@ -19,6 +19,7 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,10 +42,15 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
@@ -302,6 +308,17 @@ public class NoteImportTest {
     assertTrue(succeeds(imports));
     verify(storage).importNotes(argThat(together -> together.size() == 2));
     verify(storage, times(0)).importNote(any());
+  }
+
+  /** Only such a save takes over the history. Otherwise the next removal would replace it. */
+  @Test
+  public void aNoteWithTheIdOfARemovedOneIsSavedAlone() throws IOException {
+    PermissionEntry rights = new PermissionEntry(List.of(), List.of(), List.of(), List.of());
+    ContentEntry text = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
+    log.apply(List.of(Schema.REMOVED_NOTES.put("n1", new RemovedEntry("/one", rights, text, 0))));
+    assertTrue(succeeds(imports));
+    verify(storage).importNote(argThat(note -> note.getId().equals("n1")));
+    verify(storage).importNotes(argThat(together -> together.size() == 1));
   }
 
   @Test
