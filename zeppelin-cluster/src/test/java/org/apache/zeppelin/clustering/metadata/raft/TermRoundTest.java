@@ -75,6 +75,16 @@ public class TermRoundTest {
   }
 
   @Test
+  public void aVoterThatAnswersAfterItsFailureCounts() {
+    TermRound round = round(List.of(FIVE));
+    round.failed("b");
+    round.heard("b", 7);
+    round.failed("c");
+    assertEquals(OPEN, round.failed("d"));
+    assertEquals(CONFIRMED, round.heard("e", 7));
+  }
+
+  @Test
   public void aMembershipChangeRequiresBothMajorities() {
     TermRound round = round(List.of(THREE, Set.of("a", "d", "e")));
     assertEquals(OPEN, round.heard("b", 7));
