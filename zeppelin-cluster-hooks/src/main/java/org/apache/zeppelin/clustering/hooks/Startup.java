@@ -96,8 +96,23 @@ public final class Startup {
                         + " missing: put zeppelin-cluster-<version>.jar into Zeppelin's lib"));
   }
 
-  /** Ends the JVM with a status on which systemd and Kubernetes start it again. */
-  public static void exitForRestart(String why) {
+  /**
+   * Ends the JVM with a status on which systemd and Kubernetes start it again.
+   *
+   * @param lastWork runs after the reason is logged; it may fail, but must return
+   */
+  public static void exitForRestart(String why, Runnable lastWork) {
+    try {
+      announceExit(why);
+      lastWork.run();
+    } finally {
+      // Zeppelin's shutdown hooks would stop interpreter processes that other servers can take
+      // over.
+      Runtime.getRuntime().halt(RESTART_CODE);
+    }
+  }
+
+  private static void announceExit(String why) {
     try {
       LOGGER.error("Zeppelin exits, and must be started again: {}", why);
       System.err.println("Zeppelin exits, and must be started again: " + why);
@@ -107,10 +122,6 @@ public final class Startup {
       } catch (IOException closed) {
         // The exit status remains.
       }
-    } finally {
-      // Zeppelin's shutdown hooks would stop interpreter processes that other servers can take
-      // over.
-      Runtime.getRuntime().halt(RESTART_CODE);
     }
   }
 

@@ -83,6 +83,9 @@ public final class ClusterModule implements Cluster {
   private final JoinedMember joined = new JoinedMember();
   private final Gateways gateways;
 
+  /** Created in advance, because an exit must need no memory. */
+  private final Runnable keepUnsaved = () -> joined.present().ifPresent(ClusterMember::keepUnsaved);
+
   private ClusterModule(ClusterSettings settings, ZeppelinRelease zeppelin, String release) {
     this.services =
         parts.add(new ClusterServices(settings, release, this::exit), ClusterServices::close);
@@ -118,13 +121,8 @@ public final class ClusterModule implements Cluster {
     }
   }
 
-  /** Ends the JVM for a restart, also if it lacks the memory to keep the unsaved changes. */
   private void exit(String why) {
-    try {
-      joined.present().ifPresent(ClusterMember::keepUnsaved);
-    } finally {
-      Startup.exitForRestart(why);
-    }
+    Startup.exitForRestart(why, keepUnsaved);
   }
 
   /** Starts to handle calls from other servers, then opens this server's session. */

@@ -35,6 +35,7 @@ public class ExitWithFullHeapTest {
   /** The server of the test. */
   public static void main(String[] args) throws ReflectiveOperationException {
     String why = "its metadata has failed";
+    Runnable needsMemory = () -> LEAK.set(new Object[] {LEAK.get(), new byte[1 << 20]});
     // A server has loaded these classes long before, and has a shutdown hook.
     Class.forName(Startup.class.getName());
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {}));
@@ -45,6 +46,6 @@ public class ExitWithFullHeapTest {
         bytes /= 2;
       }
     }
-    Startup.exitForRestart(why);
+    Startup.exitForRestart(why, needsMemory);
   }
 }
