@@ -276,7 +276,9 @@ await_end() {
   local deadline=$((SECONDS + $1)) pid
   shift
   for pid in "$@"; do
-    while process_field "$pid" state >/dev/null; do
+    # The other threads of a zombie keep its ports until they have ended too.
+    while process_field "$pid" state >/dev/null ||
+      grep -qsE '^Threads:\s+([2-9]|[0-9]{2,})$' "/proc/$pid/status"; do
       ((SECONDS < deadline)) || return 1
       sleep 0.1
     done
