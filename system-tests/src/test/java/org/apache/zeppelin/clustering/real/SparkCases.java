@@ -26,6 +26,12 @@ public class SparkCases {
           .resolveSibling("spark/target/interpreter/spark")
           .toString();
 
+  /** The Spark of that interpreter. The one in the caller's SPARK_HOME can need an older Java. */
+  static final String HOME =
+      Path.of(System.getProperty("cluster.script"))
+          .resolveSibling("spark/target/spark-" + System.getProperty("spark.version"))
+          .toString();
+
   private static final int SERVERS = 3;
   private static final int ROWS = 50;
 
