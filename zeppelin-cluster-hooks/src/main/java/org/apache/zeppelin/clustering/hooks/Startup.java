@@ -99,12 +99,17 @@ public final class Startup {
   /**
    * Ends the JVM with a status on which systemd and Kubernetes start it again.
    *
-   * @param lastWork runs after the reason is logged; it may fail, but must return
+   * @param lastWork runs after the reason is logged
+   * @param waitMillis limit for that work, which can take minutes in a heap that is nearly full
    */
-  public static void exitForRestart(String why, Runnable lastWork) {
+  public static void exitForRestart(String why, Runnable lastWork, long waitMillis) {
     try {
       announceExit(why);
-      lastWork.run();
+      Thread worker = new Thread(lastWork, "cluster-exit");
+      worker.start();
+      worker.join(waitMillis);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     } finally {
       // Zeppelin's shutdown hooks would stop interpreter processes that other servers can take
       // over.
