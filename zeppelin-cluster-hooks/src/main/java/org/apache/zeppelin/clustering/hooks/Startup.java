@@ -28,6 +28,19 @@ public final class Startup {
       "Zeppelin exits, and must be started again: its heap is full. Raise -Xmx in ZEPPELIN_MEM\n"
           .getBytes(StandardCharsets.UTF_8);
 
+  private static final byte[] TOO_SLOW =
+      "Zeppelin exits, and must be started again: it hangs, as with a full heap or a hanging disk\n"
+          .getBytes(StandardCharsets.UTF_8);
+
+  /** The last saves take up to 10 s. */
+  private static final long EXIT_MILLIS = 12_000;
+
+  /**
+   * In a heap that is nearly full, other threads can hold the locks of the log and the console for
+   * minutes. Created in advance, because that needs memory.
+   */
+  private static final Thread DEADLINE = new Thread(Startup::haltLater, "cluster-exit");
+
   /** On Java 25, {@code System.err} needs memory even for bytes. */
   private static final FileOutputStream ERRORS = new FileOutputStream(FileDescriptor.err);
 
@@ -97,19 +110,18 @@ public final class Startup {
   }
 
   /**
-   * Ends the JVM with a status on which systemd and Kubernetes start it again.
+   * Ends the JVM within 12 s, with a status on which systemd and Kubernetes start it again.
    *
-   * @param lastWork runs after the reason is logged
-   * @param waitMillis limit for that work, which can take minutes in a heap that is nearly full
+   * @param lastWork runs after the reason is logged; it may fail, or be cut short
    */
-  public static void exitForRestart(String why, Runnable lastWork, long waitMillis) {
+  public static void exitForRestart(String why, Runnable lastWork) {
     try {
-      announceExit(why);
-      Thread worker = new Thread(lastWork, "cluster-exit");
-      worker.start();
-      worker.join(waitMillis);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      DEADLINE.start();
+      LOGGER.error("Zeppelin exits, and must be started again: {}", why);
+      System.err.println("Zeppelin exits, and must be started again: " + why);
+      lastWork.run();
+    } catch (OutOfMemoryError e) {
+      print(HEAP_FULL);
     } finally {
       // Zeppelin's shutdown hooks would stop interpreter processes that other servers can take
       // over.
@@ -117,16 +129,22 @@ public final class Startup {
     }
   }
 
-  private static void announceExit(String why) {
+  private static void haltLater() {
     try {
-      LOGGER.error("Zeppelin exits, and must be started again: {}", why);
-      System.err.println("Zeppelin exits, and must be started again: " + why);
-    } catch (OutOfMemoryError e) {
-      try {
-        ERRORS.write(HEAP_FULL);
-      } catch (IOException closed) {
-        // The exit status remains.
-      }
+      Thread.sleep(EXIT_MILLIS);
+      print(TOO_SLOW);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      Runtime.getRuntime().halt(RESTART_CODE);
+    }
+  }
+
+  private static void print(byte[] line) {
+    try {
+      ERRORS.write(line);
+    } catch (IOException closed) {
+      // The exit status remains.
     }
   }
 

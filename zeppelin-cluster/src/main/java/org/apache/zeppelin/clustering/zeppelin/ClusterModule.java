@@ -67,9 +67,6 @@ public final class ClusterModule implements Cluster {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ClusterModule.class);
 
-  /** A little longer than {@link ClusterMember#keepUnsaved} waits. */
-  private static final long EXIT_WAIT_MILLIS = 12_000;
-
   /** The lists that pages load. Users add no input, so no failure can be their mistake. */
   private static final Set<String> LISTS =
       Set.of(
@@ -125,7 +122,7 @@ public final class ClusterModule implements Cluster {
   }
 
   private void exit(String why) {
-    Startup.exitForRestart(why, keepUnsaved, EXIT_WAIT_MILLIS);
+    Startup.exitForRestart(why, keepUnsaved);
   }
 
   /** Starts to handle calls from other servers, then opens this server's session. */

@@ -5,13 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.hooks.Startup;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
-/** The exit for a restart, in a JVM that has no free memory or cannot finish its last work. */
+/** The exit for a restart, in a JVM that has no free memory, or cannot write to its console. */
 public class ExitWithFullHeapTest {
 
   private static final AtomicReference<Object[]> LEAK = new AtomicReference<>();
@@ -22,13 +26,14 @@ public class ExitWithFullHeapTest {
     assertTrue(output, output.contains("Zeppelin exits, and must be started again: its heap"));
   }
 
+  @Category(Slow.class)
   @Test(timeout = 60_000)
-  public void aServerExitsAlthoughItsLastWorkDoesNotEnd() throws Exception {
-    String output = exitOf("free");
-    assertTrue(output, output.contains("must be started again: its metadata has failed"));
+  public void aServerExitsAlthoughItsConsoleIsLocked() throws Exception {
+    String output = exitOf("locked");
+    assertTrue(output, output.contains("Zeppelin exits, and must be started again: it hangs"));
   }
 
-  private static String exitOf(String heap) throws Exception {
+  private static String exitOf(String trouble) throws Exception {
     Process server =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -37,7 +42,7 @@ public class ExitWithFullHeapTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 ExitWithFullHeapTest.class.getName(),
-                heap)
+                trouble)
             .redirectErrorStream(true)
             .start();
     String output = new String(server.getInputStream().readAllBytes(), UTF_8);
@@ -48,17 +53,27 @@ public class ExitWithFullHeapTest {
   /** The server of the test. */
   public static void main(String[] args) throws ReflectiveOperationException {
     String why = "its metadata has failed";
-    Runnable endless = new Semaphore(0)::acquireUninterruptibly;
+    Runnable needsMemory = () -> LEAK.set(new Object[] {LEAK.get(), new byte[1 << 20]});
     // A server has loaded these classes long before, and has a shutdown hook.
     Class.forName(Startup.class.getName());
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {}));
-    for (int bytes = args[0].equals("full") ? 1 << 20 : 0; bytes > 0; ) {
+    if (args[0].equals("locked")) {
+      System.setErr(
+          new PrintStream(OutputStream.nullOutputStream(), false, UTF_8) {
+            @Override
+            public void println(String line) {
+              new Semaphore(0).acquireUninterruptibly();
+            }
+          });
+      Startup.exitForRestart(why, needsMemory);
+    }
+    for (int bytes = 1 << 20; bytes > 0; ) {
       try {
         LEAK.set(new Object[] {LEAK.get(), new byte[bytes]});
       } catch (OutOfMemoryError e) {
         bytes /= 2;
       }
     }
-    Startup.exitForRestart(why, endless, 100);
+    Startup.exitForRestart(why, needsMemory);
   }
 }
