@@ -78,10 +78,14 @@ final class UnequalServers extends SharedServers {
     Files.writeString(Path.of(hosts + "2"), known + "127.0.0.1 " + CONTAINER + "\n");
     Files.writeString(Path.of(hosts + "3"), known);
     return Map.of(
-        "SPARK_HOME", SparkCases.HOME,
-        "ZEPPELIN_MEM", "-Xmx1g",
-        "ZEPPELIN_INTP_MEM", "-Xmx512m",
-        "ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + " -Djdk.net.hosts.file=" + hosts + "{n}");
+        "SPARK_HOME",
+        SparkCases.HOME,
+        "ZEPPELIN_MEM",
+        "-Xmx1g",
+        "ZEPPELIN_INTP_MEM",
+        "-Xmx512m",
+        "ZEPPELIN_JAVA_OPTS",
+        RealCluster.FAST_START + " -Djdk.net.hosts.file=" + hosts + "{n}");
   }
 
   @Override
