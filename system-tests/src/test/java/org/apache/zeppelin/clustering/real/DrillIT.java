@@ -304,7 +304,8 @@ public class DrillIT {
     team.compareNote(4, plan);
 
     type(REMOVE);
-    assertEquals(SERVERS, ann().servers(1).size());
+    // A removed server is listed until its session has ended.
+    ann().await("three servers", () -> ann().servers(1).size(), listed -> listed == SERVERS);
     assertUsersCanWork();
   }
 
