@@ -105,7 +105,8 @@ public class RestoredClusterCases {
       test.awaitHealth(1, TAKEN);
       awaitInMirror(production.note(1, "back"));
       assertEquals("Removals of the newer note", 1, removals(newer).lines().count());
-      git("fsck", "--strict");
+      // Without a commit, fsck reports one as missing that is pushed while it runs.
+      git("fsck", "--strict", git("rev-parse", "HEAD"));
     }
   }
 
