@@ -110,13 +110,14 @@ public final class Startup {
   }
 
   /**
-   * Ends the JVM within 12 s, with a status on which systemd and Kubernetes start it again.
+   * Ends the JVM within 12 s, with a status on which systemd and Kubernetes start it again. A
+   * second caller waits for that end.
    *
    * @param lastWork runs after the reason is logged; it may fail, or be cut short
    */
-  public static void exitForRestart(String why, Runnable lastWork) {
+  public static synchronized void exitForRestart(String why, Runnable lastWork) {
     try {
-      DEADLINE.start();
+      startDeadline();
       LOGGER.error("Zeppelin exits, and must be started again: {}", why);
       System.err.println("Zeppelin exits, and must be started again: " + why);
       lastWork.run();
@@ -126,6 +127,14 @@ public final class Startup {
       // Zeppelin's shutdown hooks would stop interpreter processes that other servers can take
       // over.
       Runtime.getRuntime().halt(RESTART_CODE);
+    }
+  }
+
+  private static void startDeadline() {
+    try {
+      DEADLINE.start();
+    } catch (OutOfMemoryError noThread) {
+      // A lack of threads can be the reason of the exit, which must still be logged.
     }
   }
 
