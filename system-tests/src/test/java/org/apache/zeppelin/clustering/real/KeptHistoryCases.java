@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.real;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
@@ -11,17 +12,21 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.segments.AllChunks;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.junit.Before;
 import org.junit.ClassRule;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
 /** What the history must keep, and what a purge must leave on no disk. Bob owns the notes. */
 public class KeptHistoryCases {
@@ -33,6 +38,8 @@ public class KeptHistoryCases {
   private static final String IN_REMOVED = "wv8pq3zh6jx1kd5";
   private static final String WORK =
       "%sample echo " + "a line of long work, not to be lost. ".repeat(98);
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private RealCluster ann;
   private RealCluster bob;
@@ -53,11 +60,15 @@ public class KeptHistoryCases {
     assertTrue(
         versions.toString(),
         !versions.isEmpty() && versions.get(0).get("message").getAsString().endsWith(message));
+    String shown = shown(note, versions.get(0));
+    assertTrue(shown, shown.contains(part));
+  }
+
+  private String shown(String note, JsonObject version) throws Exception {
     try (Browser page = Browser.connect(bob, 3)) {
-      Map<String, String> version =
-          Map.of("noteId", note, "revisionId", versions.get(0).get("id").getAsString());
-      String shown = page.ask("NOTE_REVISION", version, "NOTE_REVISION").toString();
-      assertTrue(shown, shown.contains(part));
+      Map<String, String> id =
+          Map.of("noteId", note, "revisionId", version.get("id").getAsString());
+      return page.ask("NOTE_REVISION", id, "NOTE_REVISION").toString();
     }
   }
 
@@ -144,6 +155,72 @@ public class KeptHistoryCases {
     assertNewest(note, "Unsaved changes from the stop of " + bob.id(2), BlockedSaves.PASTE);
     assertFalse(bob.raw(1, "/notebook/" + note).contains(BlockedSaves.PASTE));
     assertEquals(List.of(), versions(purged));
+  }
+
+  /** The note has left the removed ones at the crash, and is not in the list yet. */
+  @Test
+  public void aRestoreThatACrashHasEndedCanBeRepeated() throws Exception {
+    String note = bob.note(2, "kept/restored", "%sample echo in the backup");
+    bob.permit(2, note, List.of("bob"));
+    try (Browser page = Browser.open(bob, 2, note)) {
+      for (int i = 0; i < 200; i++) {
+        Map<String, String> revision = Map.of("noteId", note, "commitMessage", "r" + i);
+        page.ask("CHECKPOINT_NOTE", revision, "LIST_REVISION_HISTORY");
+        bob.put(2, paragraphOf(note), Map.of("text", "%sample echo in the backup " + i));
+      }
+    }
+    Path backup = folder.getRoot().toPath().resolve("backup");
+    ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
+    // The restore must add all revisions again, which leaves time for the crash.
+    bob.delete(2, "/cluster/history/" + note + "/all");
+    bob.put(2, paragraphOf(note), Map.of("text", "%sample echo after the backup"));
+    bob.delete(2, "/notebook/" + note);
+    bob.awaitBody(1, "/cluster/removed", note);
+
+    ProcessHandle server = ProcessHandle.of(bob.pid(2)).orElseThrow();
+    FutureTask<Printed> first = new FutureTask<>(() -> restore(2, backup, note));
+    new Thread(first).start();
+    try {
+      bob.await(
+          "the note has left the removed ones",
+          60,
+          10,
+          () -> bob.raw(1, "/cluster/removed"),
+          removed -> !removed.contains(note));
+      server.destroyForcibly();
+      assertNotEquals(0, first.get().status);
+      assertFalse(bob.notePaths(1).containsKey(note));
+      bob.await(
+              "the second restore",
+              () -> restore(1, backup, note),
+              second -> !second.out.contains("Try again"))
+          .exits(0);
+    } finally {
+      SHARED.startIfDown(2);
+    }
+    bob.awaitBody(3, "/notebook/" + note, "in the backup 199");
+    assertEquals(403, ann.call(3, "GET", "/notebook/" + note, null).statusCode());
+    List<JsonObject> automatic = new ArrayList<>(versions(note));
+    assertEquals(
+        200, automatic.stream().filter(any -> !any.get("automatic").getAsBoolean()).count());
+    automatic.removeIf(any -> !any.get("automatic").getAsBoolean());
+    StringBuilder texts = new StringBuilder();
+    for (JsonObject version : automatic) {
+      texts.append(shown(note, version));
+    }
+    assertTrue(texts.toString(), texts.indexOf("after the backup") >= 0);
+  }
+
+  private String paragraphOf(String note) throws Exception {
+    return "/notebook/" + note + "/paragraph/" + bob.paragraphIds(2, note).get(0);
+  }
+
+  private Printed restore(int server, Path backup, String note)
+      throws IOException, InterruptedException {
+    Map<String, String> access =
+        Printed.access(folder.getRoot().toPath(), ann.url(server), "ann:spring");
+    return new Printed(
+        System.getProperty("cluster.jar"), access, "restore", backup, "--only", note);
   }
 
   private static Set<String> notesIn(Path unsaved) {

@@ -184,6 +184,20 @@ public final class Permissions {
   }
 
   /**
+   * As {@link #ofNew}, for a note that can still have permissions from an unfinished import. These
+   * stay, because they protect the history that it has left.
+   *
+   * @param planned the commands fail if the note has others
+   * @param first for a note that has none
+   */
+  public List<Command> ofReturning(
+      String session, String noteId, Permission planned, Permission first) {
+    Optional<Row<PermissionEntry>> left =
+        metadata.local().row(Schema.PERMISSIONS, noteId).filter(row -> read(row).equals(planned));
+    return AccessCommands.permission(session, noteId, left, left.isPresent() ? planned : first);
+  }
+
+  /**
    * Sets the permissions of a note that this server has just created, before other servers see it.
    *
    * @throws IOException if they were not set; the message is for the user

@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
@@ -119,10 +120,14 @@ public final class ReturnedNotes {
         .orElseGet(() -> of(noteId, hasForgotten.get(), saved));
   }
 
-  /** The permissions of a removed note that its owners can still bring back. */
+  /**
+   * The permissions of a note that is not in the tree, and can still come back. It was removed, or
+   * its import has not got further than the permissions and some of the history.
+   */
   public Optional<Permission> ofRemoved(String noteId) {
-    return view.value(Schema.REMOVED_NOTES, noteId)
-        .map(note -> Permission.of(note.getPermission()));
+    return view.value(Schema.PERMISSIONS, noteId)
+        .or(() -> view.value(Schema.REMOVED_NOTES, noteId).map(RemovedEntry::getPermission))
+        .map(Permission::of);
   }
 
   /** Removes some of the oldest records. Returns false if more are to be removed. Blocks. */

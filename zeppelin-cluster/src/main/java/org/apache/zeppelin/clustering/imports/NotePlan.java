@@ -140,14 +140,12 @@ public final class NotePlan {
                 + ". To add a second note, remove the field id from the file");
       }
     }
-    parts.put("path", path + freePath(request, facts));
-    if (facts.permissionOf(id).isPresent()) {
-      // For example of a damaged file that the first import has left behind.
+    if (facts.noteAt(path).equals(Optional.of(id))) {
+      // Its draft ends with the session of its server.
       throw new IllegalArgumentException(
-          "The cluster has permissions of a former note "
-              + id
-              + ". Give the file another id, or try again if the note was just removed");
+          "Another request has begun to add the note " + id + ". Try again in a minute");
     }
+    parts.put("path", path + freePath(request, facts));
     result = Result.ADDED;
     permission = firstPermission(request, facts);
     if (facts

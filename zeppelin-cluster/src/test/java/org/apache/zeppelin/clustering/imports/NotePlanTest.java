@@ -30,6 +30,7 @@ import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
@@ -262,9 +263,21 @@ public class NotePlanTest {
   public void aFileGetsThePermissionsOfItsRemovedNoteOrIsRefused() throws IOException {
     List<String> dora = List.of("dora");
     PermissionEntry former = new PermissionEntry(dora, dora, dora, dora);
-    InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
     ContentEntry text = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
-    metadata.apply(Schema.REMOVED_NOTES.put("A", new RemovedEntry("/a", former, text, 0)));
+    assertKeptOrRefused(
+        former, Schema.REMOVED_NOTES.put("A", new RemovedEntry("/a", former, text, 0)));
+  }
+
+  @Test
+  public void aFileGetsThePermissionsOfItsUnfinishedImportOrIsRefused() throws IOException {
+    List<String> dora = List.of("dora");
+    PermissionEntry former = new PermissionEntry(dora, dora, dora, dora);
+    assertKeptOrRefused(former, Schema.PERMISSIONS.put("A", former));
+  }
+
+  private static void assertKeptOrRefused(PermissionEntry former, Command left) throws IOException {
+    InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
+    metadata.apply(left);
     Set<Boolean> seen = new HashSet<>();
     Random random = new Random(1);
     for (int round = 0; round < 200; round++) {

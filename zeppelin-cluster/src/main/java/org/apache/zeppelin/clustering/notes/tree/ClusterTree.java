@@ -116,6 +116,8 @@ public final class ClusterTree {
             "draft " + noteId,
             List.of(
                 Schema.PATHS.requireAbsent(noteId),
+                // The history that an unfinished restore has left must wait for the next one.
+                Schema.CONTENTS.requireAbsent(noteId),
                 Command.tree(new TreeCommand(TreeStep.REMOVE_NOTE, noteId))));
       }
     }

@@ -125,13 +125,13 @@ public final class PermissionGateway {
     return permission;
   }
 
-  /** Returns the commands that give a new note the permissions from a backup. */
+  /** Returns the commands that give an added note the permissions that its plan names. */
   public List<Command> ofRestored(String session, String noteId, Permission saved) {
     Permission permission = saved;
     for (Kind kind : Kind.values()) {
       permission = permission.with(kind, names(saved.names(kind)));
     }
-    return permissions.ofNew(session, noteId, permission);
+    return permissions.ofReturning(session, noteId, saved, permission);
   }
 
   /**
