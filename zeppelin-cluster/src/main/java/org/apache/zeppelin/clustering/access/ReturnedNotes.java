@@ -130,6 +130,13 @@ public final class ReturnedNotes {
         .map(Permission::of);
   }
 
+  /** True if the note has nothing but permissions, which can be from the first import. */
+  public boolean mayBeLeftBehind(String noteId) {
+    long imported = view.version(Schema.NOTE_STORE);
+    return view.row(Schema.PERMISSIONS, noteId).filter(row -> row.epoch() < imported).isPresent()
+        && !view.has(Schema.CONTENTS, noteId);
+  }
+
   /** Removes some of the oldest records. Returns false if more are to be removed. Blocks. */
   public static boolean forgetOldest(Metadata metadata) {
     Map<String, Long> versions = metadata.local().versions(Schema.LAST_PERMISSIONS);

@@ -146,6 +146,14 @@ public final class NotePlan {
           "Another request has begun to add the note " + id + ". Try again in a minute");
     }
     parts.put("path", path + freePath(request, facts));
+    if (facts.returned().mayBeLeftBehind(id)) {
+      // The note would never get its revisions.
+      throw new IllegalArgumentException(
+          "The cluster has permissions of a former note "
+              + id
+              + ". If before-cluster/report.txt names its file, repair that file."
+              + " Otherwise give this file another id");
+    }
     result = Result.ADDED;
     permission = firstPermission(request, facts);
     if (facts

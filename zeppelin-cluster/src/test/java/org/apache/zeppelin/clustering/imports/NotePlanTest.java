@@ -35,6 +35,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.storage.remote.CopyMark;
 import org.junit.Test;
 
@@ -273,6 +274,29 @@ public class NotePlanTest {
     List<String> dora = List.of("dora");
     PermissionEntry former = new PermissionEntry(dora, dora, dora, dora);
     assertKeptOrRefused(former, Schema.PERMISSIONS.put("A", former));
+  }
+
+  /** Its revisions come only with the repair of its own file. */
+  @Test
+  public void noFileAddsANoteThatTheFirstImportHasLeftBehind() {
+    InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
+    List<String> dora = List.of("dora");
+    for (String id : IDS) {
+      metadata.apply(Schema.PERMISSIONS.put(id, new PermissionEntry(dora, dora, dora, dora)));
+    }
+    metadata.apply(Schema.NOTE_STORE.set(0, new StoreEntry("store", List.of("a"))));
+    Random random = new Random(1);
+    Stream.generate(() -> new Trial(new TreeMap<>(), random))
+        .filter(trial -> !trial.request.id.isEmpty())
+        .limit(50)
+        .forEach(
+            trial -> {
+              trial.view = metadata.local();
+              Exception refusal =
+                  assertThrows(
+                      IllegalArgumentException.class, () -> NotePlan.of(trial.request, trial));
+              assertTrue(refusal.getMessage(), refusal.getMessage().contains("report.txt"));
+            });
   }
 
   private static void assertKeptOrRefused(PermissionEntry former, Command left) throws IOException {
