@@ -122,10 +122,12 @@ public final class ReturnedNotes {
 
   /**
    * The permissions of a note that is not in the tree, and can still come back. It was removed, or
-   * its import has not got further than the permissions and some of the history.
+   * its import has stored only history. Permissions without history protect nothing, and can be
+   * those of another file.
    */
   public Optional<Permission> ofRemoved(String noteId) {
     return view.value(Schema.PERMISSIONS, noteId)
+        .filter(any -> view.has(Schema.CONTENTS, noteId))
         .or(() -> view.value(Schema.REMOVED_NOTES, noteId).map(RemovedEntry::getPermission))
         .map(Permission::of);
   }

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +16,12 @@ import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -112,6 +118,24 @@ public class PermissionsTest extends PermissionServers {
     make(0, "n", ANNS);
     assertThrows(IOException.class, () -> permissions.get(1).change("n", p -> Permission.PUBLIC));
     assertEquals(Optional.of(ANNS), permissions.get(1).of("n"));
+  }
+
+  @Test
+  public void anImportReplacesPermissionsOnlyIfTheyProtectNoHistory() throws Exception {
+    ContentEntry history = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
+    nodes.get(0).commit(List.of(Schema.PERMISSIONS.put("n", Permission.PUBLIC.entry())));
+    assertEquals(ResultCode.OK, addAgain("n", ANNS));
+
+    nodes.get(0).commit(List.of(Schema.CONTENTS.put("n", history)));
+    assertEquals(ResultCode.OK, addAgain("n", ANNS));
+    assertEquals(ResultCode.CONFLICT, addAgain("n", Permission.PUBLIC));
+    assertEquals(Optional.of(ANNS), permissions.get(1).of("n"));
+  }
+
+  private ResultCode addAgain(String noteId, Permission planned) throws Exception {
+    String session = nodes.get(0).servers.requireSession();
+    List<Command> commands = permissions.get(0).ofReturning(session, noteId, planned, planned);
+    return nodes.get(0).metadata.commit(commands).get().getCode();
   }
 
   @Test

@@ -273,7 +273,27 @@ public class NotePlanTest {
   public void aFileGetsThePermissionsOfItsUnfinishedImportOrIsRefused() throws IOException {
     List<String> dora = List.of("dora");
     PermissionEntry former = new PermissionEntry(dora, dora, dora, dora);
-    assertKeptOrRefused(former, Schema.PERMISSIONS.put("A", former));
+    ContentEntry history = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
+    assertKeptOrRefused(
+        former, Schema.PERMISSIONS.put("A", former), Schema.CONTENTS.put("A", history));
+  }
+
+  @Test
+  public void anImportThatHasStoredNothingDoesNotOpenTheNextFile() throws IOException {
+    InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
+    List<String> all = List.of();
+    for (String id : IDS) {
+      metadata.apply(Schema.PERMISSIONS.put(id, new PermissionEntry(all, all, all, all)));
+    }
+    Random random = new Random(1);
+    for (int round = 0; round < 200; round++) {
+      Trial trial = new Trial(new TreeMap<>(), random);
+      if (!trial.request.id.isEmpty()) {
+        Permission wanted = NotePlan.of(trial.request, trial).permission();
+        trial.view = metadata.local();
+        assertEquals(wanted, NotePlan.of(trial.request, trial).permission());
+      }
+    }
   }
 
   /** Its revisions come only with the repair of its own file. */
@@ -299,9 +319,10 @@ public class NotePlanTest {
             });
   }
 
-  private static void assertKeptOrRefused(PermissionEntry former, Command left) throws IOException {
+  private static void assertKeptOrRefused(PermissionEntry former, Command... left)
+      throws IOException {
     InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
-    metadata.apply(left);
+    Stream.of(left).forEach(metadata::apply);
     Set<Boolean> seen = new HashSet<>();
     Random random = new Random(1);
     for (int round = 0; round < 200; round++) {
