@@ -185,18 +185,15 @@ public final class Permissions {
 
   /**
    * As {@link #ofNew}, for a note that can still have permissions from an unfinished import. These
-   * are replaced, unless they protect history that it has left.
+   * are replaced, unless they are the planned ones: see {@link ReturnedNotes#afterCrash}.
    *
-   * @param planned the commands fail if the note has history with others
    * @param first the planned ones, with the names as this cluster spells them
    */
   public List<Command> ofReturning(
       String session, String noteId, Permission planned, Permission first) {
-    MetadataView view = metadata.local();
-    Optional<Row<PermissionEntry>> left =
-        view.row(Schema.PERMISSIONS, noteId)
-            .filter(row -> !view.has(Schema.CONTENTS, noteId) || read(row).equals(planned));
-    return AccessCommands.permission(session, noteId, left, first);
+    Optional<Row<PermissionEntry>> left = metadata.local().row(Schema.PERMISSIONS, noteId);
+    boolean same = left.filter(row -> read(row).equals(planned)).isPresent();
+    return AccessCommands.permission(session, noteId, left, same ? planned : first);
   }
 
   /**

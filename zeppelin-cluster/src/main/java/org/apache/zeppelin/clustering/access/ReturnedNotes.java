@@ -15,7 +15,6 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
@@ -120,16 +119,23 @@ public final class ReturnedNotes {
         .orElseGet(() -> of(noteId, hasForgotten.get(), saved));
   }
 
-  /**
-   * The permissions of a note that is not in the tree, and can still come back. It was removed, or
-   * its import has stored only history. Permissions without history protect nothing, and can be
-   * those of another file.
-   */
+  /** The permissions of a removed note that its owners can still bring back. */
   public Optional<Permission> ofRemoved(String noteId) {
-    return view.value(Schema.PERMISSIONS, noteId)
-        .filter(any -> view.has(Schema.CONTENTS, noteId))
-        .or(() -> view.value(Schema.REMOVED_NOTES, noteId).map(RemovedEntry::getPermission))
-        .map(Permission::of);
+    return view.value(Schema.REMOVED_NOTES, noteId)
+        .map(note -> Permission.of(note.getPermission()));
+  }
+
+  /**
+   * A restore that a crash has ended can have left history, which the next file gets. If that file
+   * has other permissions, they could open the history, and the former ones could open the file.
+   */
+  public Permission afterCrash(String noteId, Permission ofFile) {
+    boolean differ =
+        view.has(Schema.CONTENTS, noteId)
+            && view.value(Schema.PERMISSIONS, noteId)
+                .filter(left -> Permission.of(left).equals(ofFile))
+                .isEmpty();
+    return hasLogins && differ ? LOCKED : ofFile;
   }
 
   /** True if the note has nothing but permissions, which can be from the first import. */

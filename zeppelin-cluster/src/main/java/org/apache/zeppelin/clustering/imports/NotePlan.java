@@ -155,7 +155,7 @@ public final class NotePlan {
               + " Otherwise give this file another id");
     }
     result = Result.ADDED;
-    permission = firstPermission(request, facts);
+    permission = facts.returned().afterCrash(id, firstPermission(request, facts));
     if (facts
         .returned()
         .ofRemoved(id)

@@ -7,7 +7,6 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,10 +17,6 @@ import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
-import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -121,21 +116,17 @@ public class PermissionsTest extends PermissionServers {
   }
 
   @Test
-  public void anImportReplacesPermissionsOnlyIfTheyProtectNoHistory() throws Exception {
-    ContentEntry history = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
-    nodes.get(0).commit(List.of(Schema.PERMISSIONS.put("n", Permission.PUBLIC.entry())));
-    assertEquals(ResultCode.OK, addAgain("n", ANNS));
-
-    nodes.get(0).commit(List.of(Schema.CONTENTS.put("n", history)));
-    assertEquals(ResultCode.OK, addAgain("n", ANNS));
-    assertEquals(ResultCode.CONFLICT, addAgain("n", Permission.PUBLIC));
-    assertEquals(Optional.of(ANNS), permissions.get(1).of("n"));
-  }
-
-  private ResultCode addAgain(String noteId, Permission planned) throws Exception {
+  public void anImportReplacesOtherPermissionsAndKeepsTheSpellingOfItsOwn() throws Exception {
+    Permission capital = Permission.PUBLIC.with(Kind.OWNERS, Set.of("Ann"));
+    nodes.get(0).commit(List.of(Schema.PERMISSIONS.put("n", capital.entry())));
     String session = nodes.get(0).servers.requireSession();
-    List<Command> commands = permissions.get(0).ofReturning(session, noteId, planned, planned);
-    return nodes.get(0).metadata.commit(commands).get().getCode();
+
+    nodes.get(0).commit(permissions.get(0).ofReturning(session, "n", capital, ANNS));
+    assertEquals(Optional.of(capital), permissions.get(1).of("n"));
+
+    Permission locked = ReturnedNotes.LOCKED;
+    nodes.get(0).commit(permissions.get(0).ofReturning(session, "n", locked, locked));
+    assertEquals(Optional.of(locked), permissions.get(1).of("n"));
   }
 
   @Test

@@ -30,7 +30,6 @@ import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
@@ -265,35 +264,57 @@ public class NotePlanTest {
     List<String> dora = List.of("dora");
     PermissionEntry former = new PermissionEntry(dora, dora, dora, dora);
     ContentEntry text = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
-    assertKeptOrRefused(
-        former, Schema.REMOVED_NOTES.put("A", new RemovedEntry("/a", former, text, 0)));
-  }
-
-  @Test
-  public void aFileGetsThePermissionsOfItsUnfinishedImportOrIsRefused() throws IOException {
-    List<String> dora = List.of("dora");
-    PermissionEntry former = new PermissionEntry(dora, dora, dora, dora);
-    ContentEntry history = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
-    assertKeptOrRefused(
-        former, Schema.PERMISSIONS.put("A", former), Schema.CONTENTS.put("A", history));
-  }
-
-  @Test
-  public void anImportThatHasStoredNothingDoesNotOpenTheNextFile() throws IOException {
     InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
-    List<String> all = List.of();
-    for (String id : IDS) {
-      metadata.apply(Schema.PERMISSIONS.put(id, new PermissionEntry(all, all, all, all)));
-    }
+    metadata.apply(Schema.REMOVED_NOTES.put("A", new RemovedEntry("/a", former, text, 0)));
+    Set<Boolean> seen = new HashSet<>();
     Random random = new Random(1);
     for (int round = 0; round < 200; round++) {
       Trial trial = new Trial(new TreeMap<>(), random);
-      if (!trial.request.id.isEmpty()) {
-        Permission wanted = NotePlan.of(trial.request, trial).permission();
-        trial.view = metadata.local();
-        assertEquals(wanted, NotePlan.of(trial.request, trial).permission());
+      trial.view = metadata.local();
+      trial.stamped = random.nextBoolean();
+      trial.ownStamp = trial.stamped && random.nextBoolean();
+      if (trial.request.id.equals("A")) {
+        boolean foreign = trial.stamped && !trial.ownStamp;
+        seen.add(foreign);
+        if (foreign) {
+          Exception refusal =
+              assertThrows(IllegalArgumentException.class, () -> NotePlan.of(trial.request, trial));
+          assertTrue(refusal.getMessage(), refusal.getMessage().contains("removed note"));
+        } else {
+          assertEquals(Permission.of(former), NotePlan.of(trial.request, trial).permission());
+        }
       }
     }
+    assertEquals(Set.of(true, false), seen);
+  }
+
+  @Test
+  public void anUnfinishedImportOpensNeitherItsHistoryNorTheNextFile() throws IOException {
+    ContentEntry history = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
+    List<List<String>> names = List.of(List.of(), List.of("ann"), List.of("dora"));
+    Set<Boolean> seen = new HashSet<>();
+    Random random = new Random(1);
+    for (int round = 0; round < 300; round++) {
+      Trial trial = new Trial(new TreeMap<>(), random);
+      if (!trial.request.id.isEmpty()) {
+        NotePlan without = NotePlan.of(trial.request, trial);
+        List<String> allowed = names.get(round % names.size());
+        PermissionEntry left = new PermissionEntry(allowed, allowed, allowed, allowed);
+        InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
+        metadata.apply(Schema.PERMISSIONS.put(without.id(), left));
+        trial.view = metadata.local();
+        assertEquals(without.permission(), NotePlan.of(trial.request, trial).permission());
+
+        metadata.apply(Schema.CONTENTS.put(without.id(), history));
+        trial.view = metadata.local();
+        boolean same = without.permission().equals(Permission.of(left));
+        seen.add(same);
+        assertEquals(
+            same ? without.permission() : ReturnedNotes.LOCKED,
+            NotePlan.of(trial.request, trial).permission());
+      }
+    }
+    assertEquals(Set.of(true, false), seen);
   }
 
   /** Its revisions come only with the repair of its own file. */
@@ -317,32 +338,6 @@ public class NotePlanTest {
                       IllegalArgumentException.class, () -> NotePlan.of(trial.request, trial));
               assertTrue(refusal.getMessage(), refusal.getMessage().contains("report.txt"));
             });
-  }
-
-  private static void assertKeptOrRefused(PermissionEntry former, Command... left)
-      throws IOException {
-    InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
-    Stream.of(left).forEach(metadata::apply);
-    Set<Boolean> seen = new HashSet<>();
-    Random random = new Random(1);
-    for (int round = 0; round < 200; round++) {
-      Trial trial = new Trial(new TreeMap<>(), random);
-      trial.view = metadata.local();
-      trial.stamped = random.nextBoolean();
-      trial.ownStamp = trial.stamped && random.nextBoolean();
-      if (trial.request.id.equals("A")) {
-        boolean foreign = trial.stamped && !trial.ownStamp;
-        seen.add(foreign);
-        if (foreign) {
-          Exception refusal =
-              assertThrows(IllegalArgumentException.class, () -> NotePlan.of(trial.request, trial));
-          assertTrue(refusal.getMessage(), refusal.getMessage().contains("removed note"));
-        } else {
-          assertEquals(Permission.of(former), NotePlan.of(trial.request, trial).permission());
-        }
-      }
-    }
-    assertEquals(Set.of(true, false), seen);
   }
 
   @Test
