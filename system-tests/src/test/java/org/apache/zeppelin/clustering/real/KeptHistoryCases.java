@@ -65,7 +65,11 @@ public class KeptHistoryCases {
   }
 
   private String shown(String note, JsonObject version) throws Exception {
-    try (Browser page = Browser.connect(bob, 3)) {
+    return shown(bob, note, version);
+  }
+
+  private static String shown(RealCluster user, String note, JsonObject version) throws Exception {
+    try (Browser page = Browser.connect(user, 3)) {
       Map<String, String> id =
           Map.of("noteId", note, "revisionId", version.get("id").getAsString());
       return page.ask("NOTE_REVISION", id, "NOTE_REVISION").toString();
@@ -209,6 +213,34 @@ public class KeptHistoryCases {
       texts.append(shown(note, version));
     }
     assertTrue(texts.toString(), texts.indexOf("after the backup") >= 0);
+  }
+
+  @Test
+  public void aRestoreShowsNoPrivateVersionToALaterReader() throws Exception {
+    String note = bob.note(2, "kept/shared later", "%sample echo first");
+    List<String> owners = List.of("bob");
+    bob.permit(2, note, owners);
+    bob.put(2, paragraphOf(note), Map.of("text", WORK + "private"));
+    bob.put(2, paragraphOf(note), Map.of("text", "%sample echo for Ann"));
+    bob.permit(2, note, owners, owners, List.of("ann"));
+    Path backup = folder.getRoot().toPath().resolve("backup");
+    ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
+    bob.delete(2, "/notebook/" + note);
+    bob.awaitBody(1, "/cluster/removed", note);
+
+    restore(1, backup, note).exits(0);
+    ann.awaitBody(3, "/notebook/" + note, "echo for Ann");
+    assertFalse(historyFor(ann, note).contains("lost. private"));
+    assertTrue(historyFor(bob, note).contains("lost. private"));
+  }
+
+  private static String historyFor(RealCluster user, String note) throws Exception {
+    JsonObject history = user.get(1, "/cluster/history/" + note).getAsJsonObject();
+    StringBuilder texts = new StringBuilder();
+    for (JsonObject version : RealCluster.objects(history.get("versions"))) {
+      texts.append(shown(user, note, version));
+    }
+    return texts.toString();
   }
 
   private String paragraphOf(String note) throws Exception {

@@ -153,7 +153,7 @@ public final class NoteVersions {
         text,
         mayPatch,
         (last, with) -> {
-          if (last.text() == StoredText.NONE) {
+          if (last.text() == StoredText.NONE || isDraft(noteId)) {
             // The note is new, or its previous text cannot be read.
             kept.set(true);
             return inherit(noteId, claim).apply(last, with);
@@ -178,6 +178,15 @@ public final class NoteVersions {
     if (added.get()) {
       listener.accept(noteId);
     }
+  }
+
+  /**
+   * The stored text of a draft is that of a restored revision or version. A new version of it would
+   * get the present readers. The local state can lack the first save of a new note.
+   */
+  private boolean isDraft(String noteId) {
+    return metadata.local().notes().draftSession(noteId).isPresent()
+        && metadata.latest().notes().draftSession(noteId).isPresent();
   }
 
   private Optional<StoredRevision> beforeDestruction(

@@ -35,6 +35,7 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
@@ -528,6 +529,22 @@ public class NoteVersionsTest {
     note.bin.purge(note.removed().orElseThrow());
     assertEquals(Map.of(), backUp(target).removed());
     assertFalse(Files.exists(target.resolve("notebook/.history/" + ID)));
+  }
+
+  /** It would have the present readers, who may not see the version that the text is from. */
+  @Test
+  public void theTextThatARestoreStoresOnItsWayBecomesNoVersion() throws IOException {
+    note.save("{\"paragraphs\":[{\"id\":\"p\",\"text\":\"" + "secret ".repeat(100) + "\"}]}");
+    String shared = "{\"paragraphs\":[]}";
+    note.change(DELETE_PARAGRAPH, shared);
+    try (VersionedNote restored =
+        new VersionedNote(folder.newFolder().toPath(), Format.UNDERSTOOD)) {
+      restored.metadata.apply(
+          new TreeCommand(TreeStep.DRAFT, ID).setPath("/n").setSession(InMemoryMetadata.SESSION));
+      restored.versions.importFrom(backUp(folder.newFolder().toPath()), ID, restored.claim());
+      restored.save(shared);
+      assertEquals(note.history(), restored.history());
+    }
   }
 
   @Test
