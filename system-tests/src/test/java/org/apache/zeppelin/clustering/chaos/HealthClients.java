@@ -47,6 +47,7 @@ final class HealthClients {
     for (int server : api.servers().all()) {
       String path = createParagraph(server);
       AtomicLong edits = new AtomicLong();
+      AtomicLong editedOn = new AtomicLong(api.servers().pid(server));
       List<Outages.Sample> seen = new CopyOnWriteArrayList<>();
       samples.put(server, seen);
       for (int seconds : List.of(RETRY_SECONDS, CALL_SECONDS)) {
@@ -57,6 +58,7 @@ final class HealthClients {
               Map<String, String> edit = Map.of("text", "edit " + System.nanoTime());
               if (api.call(server, "PUT", path, edit, seconds).ok()) {
                 edits.incrementAndGet();
+                editedOn.set(api.servers().pid(server));
               }
             });
       }
@@ -65,9 +67,18 @@ final class HealthClients {
           PAUSE_MILLIS,
           () -> {
             String level = level(server, edits);
-            seen.add(new Outages.Sample(System.nanoTime(), level, edits.get()));
+            String judged = isStarting(server, editedOn.get()) ? "" : level;
+            seen.add(new Outages.Sample(System.nanoTime(), judged, edits.get()));
           });
     }
+  }
+
+  /**
+   * A new process answers for its health before Zeppelin has built the services for an edit, which
+   * takes over 10 s on a busy machine. So its outage begins when it counts as available again.
+   */
+  private boolean isStarting(int server, long pidOfLastEdit) {
+    return api.servers().away().contains(server) && api.servers().pid(server) != pidOfLastEdit;
   }
 
   private String createParagraph(int server) throws IOException, InterruptedException {
