@@ -153,7 +153,7 @@ public final class NoteVersions {
         text,
         mayPatch,
         (last, with) -> {
-          if (last.text() == StoredText.NONE || isDraft(noteId)) {
+          if (last.text() == StoredText.NONE) {
             // The note is new, or its previous text cannot be read.
             kept.set(true);
             return inherit(noteId, claim).apply(last, with);
@@ -178,15 +178,6 @@ public final class NoteVersions {
     if (added.get()) {
       listener.accept(noteId);
     }
-  }
-
-  /**
-   * The stored text of a draft is that of a restored revision or version. A new version of it would
-   * get the present readers. The local state can lack the first save of a new note.
-   */
-  private boolean isDraft(String noteId) {
-    return metadata.local().notes().draftSession(noteId).isPresent()
-        && metadata.latest().notes().draftSession(noteId).isPresent();
   }
 
   private Optional<StoredRevision> beforeDestruction(
@@ -609,19 +600,23 @@ public final class NoteVersions {
   }
 
   /**
-   * Gives a note the versions that a backup has of it, unless it has some. This replaces the stored
-   * text, so the caller saves the note afterwards.
+   * Gives a note the versions that a backup has of it, unless it has some. The caller saves the
+   * note afterwards.
+   *
+   * @param ofNote is stored with them. The text of a version must never stand in for it, because it
+   *     can have fewer readers
    */
-  public void importFrom(HistoryBackup backup, String noteId, long claim) throws IOException {
+  public void importFrom(
+      HistoryBackup backup, String noteId, long claim, HeapRoom.Load<Streamed> ofNote)
+      throws IOException {
     List<StoredRevision> versions = backup.versions(noteId);
     if (versions.isEmpty()) {
       return;
     }
     TextReader reader = backup.reader(noteId);
-    ContentEntry newest = Pointers.of(Iterables.getLast(versions));
     synchronized (writes.of(noteId)) {
-      texts.saveImported(
-          noteId, claim, List.of(), Pointers.read(reader, newest), inherit(noteId, claim));
+      Streamed text = ofNote.run();
+      texts.saveImported(noteId, claim, List.of(), text, inherit(noteId, claim));
       texts.update(
           noteId,
           claim,
@@ -629,7 +624,7 @@ public final class NoteVersions {
               last.pointer().isSetHistory()
                   ? last.pointer()
                   : new TextChain(committer, noteId, claim, with)
-                      .copy(reader, versions, newest)
+                      .copy(reader, versions, text)
                       .setRevisions(last.pointer().getRevisions()));
     }
   }

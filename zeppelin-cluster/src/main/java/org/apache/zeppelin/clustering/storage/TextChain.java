@@ -76,13 +76,25 @@ final class TextChain {
    */
   ContentEntry copy(TextReader source, List<StoredRevision> earlier, ContentEntry text)
       throws IOException {
+    return copyBefore(source, earlier, () -> copy(source, text));
+  }
+
+  /** The same, with a text that the source does not have. */
+  ContentEntry copy(TextReader source, List<StoredRevision> earlier, Streamed text)
+      throws IOException {
+    return copyBefore(source, earlier, () -> add(text));
+  }
+
+  private ContentEntry copyBefore(
+      TextReader source, List<StoredRevision> earlier, HeapRoom.Load<List<SegmentRef>> text)
+      throws IOException {
     List<StoredRevision> revisions = new ArrayList<>();
     List<StoredRevision> versions = new ArrayList<>();
     for (StoredRevision each : earlier) {
       (each.isSetKind() ? versions : revisions)
           .add(Pointers.withText(each, copy(source, Pointers.of(each))));
     }
-    List<SegmentRef> present = copy(source, text);
+    List<SegmentRef> present = text.run();
     ContentEntry pointer = new ContentEntry(Pointers.to(present.get(0)));
     if (!revisions.isEmpty()) {
       revisionList = addTo(revisionList, encode(revisions));

@@ -34,8 +34,8 @@ import org.apache.zeppelin.clustering.access.ReturnedNotes;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
@@ -509,7 +509,7 @@ public class NoteVersionsTest {
         new VersionedNote(folder.newFolder().toPath(), Format.UNDERSTOOD)) {
       HistoryBackup backup = backUp(target);
       for (int attempt = 0; attempt < 2; attempt++) {
-        restored.versions.importFrom(backup, ID, restored.claim());
+        restored.versions.importFrom(backup, ID, restored.claim(), () -> streamed("2"));
       }
       restored.create("/n", "2");
       restored.collect();
@@ -531,18 +531,22 @@ public class NoteVersionsTest {
     assertFalse(Files.exists(target.resolve("notebook/.history/" + ID)));
   }
 
-  /** It would have the present readers, who may not see the version that the text is from. */
+  private static Streamed streamed(String text) {
+    return Streamed.of(text.getBytes(ISO_8859_1));
+  }
+
+  /** The present readers may not see that version. */
   @Test
-  public void theTextThatARestoreStoresOnItsWayBecomesNoVersion() throws IOException {
+  public void aRestoreNeverStoresAVersionAsTheTextOfItsNote() throws IOException {
     note.save("{\"paragraphs\":[{\"id\":\"p\",\"text\":\"" + "secret ".repeat(100) + "\"}]}");
     String shared = "{\"paragraphs\":[]}";
     note.change(DELETE_PARAGRAPH, shared);
     try (VersionedNote restored =
         new VersionedNote(folder.newFolder().toPath(), Format.UNDERSTOOD)) {
-      restored.metadata.apply(
-          new TreeCommand(TreeStep.DRAFT, ID).setPath("/n").setSession(InMemoryMetadata.SESSION));
-      restored.versions.importFrom(backUp(folder.newFolder().toPath()), ID, restored.claim());
-      restored.save(shared);
+      HistoryBackup backup = backUp(folder.newFolder().toPath());
+      restored.versions.importFrom(backup, ID, restored.claim(), () -> streamed(shared));
+      assertEquals(shared, restored.text());
+      restored.create("/n", shared);
       assertEquals(note.history(), restored.history());
     }
   }

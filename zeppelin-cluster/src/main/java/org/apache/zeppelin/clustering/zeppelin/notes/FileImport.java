@@ -273,7 +273,7 @@ public final class FileImport implements ClusterActions.Import {
           storage.importRevision(noteId, history.revision(version), history.text(version));
         }
       }
-      storage.importVersions(noteId, versions);
+      storage.importVersions(note, versions);
     } catch (IOException e) {
       throw new IOException(
           "The note is back, but lacks revisions ("

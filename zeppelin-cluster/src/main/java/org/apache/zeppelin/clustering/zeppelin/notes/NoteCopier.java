@@ -249,10 +249,11 @@ final class NoteCopier {
   private void copy(FormerNotes.Content content) {
     try {
       copyRevisions(content.noteId);
-      storage.importVersions(content.noteId, savedHistory);
       if (content.note.isPresent()) {
+        storage.importVersions(content.note.get(), savedHistory);
         storage.importNote(content.note.get());
       } else {
+        storage.importVersions(content.noteId, content.text::orElseThrow, savedHistory);
         storage.importText(content.noteId, content.path(), content.text.orElseThrow());
       }
     } catch (IOException | RuntimeException e) {

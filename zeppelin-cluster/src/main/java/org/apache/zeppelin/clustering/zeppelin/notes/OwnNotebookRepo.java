@@ -24,6 +24,7 @@ import net.bytebuddy.dynamic.loading.ClassLoadingStrategy;
 import net.bytebuddy.implementation.InvocationHandlerAdapter;
 import net.bytebuddy.matcher.ElementMatchers;
 import org.apache.zeppelin.clustering.content.VersionCause;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
@@ -225,8 +226,14 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   }
 
   /** Adds the automatic versions in a backup to a note that is not saved yet. */
-  void importVersions(String noteId, HistoryBackup backup) throws IOException {
-    write(noteId, claim -> storage.history().importFrom(backup, noteId, claim));
+  void importVersions(Note note, HistoryBackup backup) throws IOException {
+    importVersions(note.getId(), () -> Streamed.of(text(note)), backup);
+  }
+
+  /** The same, for a text in UTF-8 that is not parsed. */
+  void importVersions(String noteId, HeapRoom.Load<Streamed> text, HistoryBackup backup)
+      throws IOException {
+    write(noteId, claim -> storage.history().importFrom(backup, noteId, claim, text));
   }
 
   void importRemoved(String noteId, HistoryBackup backup) throws IOException {
