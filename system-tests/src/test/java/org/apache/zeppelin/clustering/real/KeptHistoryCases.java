@@ -225,13 +225,18 @@ public class KeptHistoryCases {
     bob.permit(2, note, owners, owners, List.of("ann"));
     Path backup = folder.getRoot().toPath().resolve("backup");
     ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
-    bob.delete(2, "/notebook/" + note);
-    bob.awaitBody(1, "/cluster/removed", note);
-
-    restore(1, backup, note).exits(0);
-    ann.awaitBody(3, "/notebook/" + note, "echo for Ann");
-    assertFalse(historyFor(ann, note).contains("lost. private"));
-    assertTrue(historyFor(bob, note).contains("lost. private"));
+    // The versions come from the removed note, and then from the backup.
+    for (boolean purged : List.of(false, true)) {
+      bob.delete(2, "/notebook/" + note);
+      bob.awaitBody(1, "/cluster/removed", note);
+      if (purged) {
+        bob.delete(1, "/cluster/removed/" + note);
+      }
+      restore(1, backup, note).exits(0);
+      ann.awaitBody(3, "/notebook/" + note, "echo for Ann");
+      assertFalse(historyFor(ann, note).contains("lost. private"));
+      assertTrue(historyFor(bob, note).contains("lost. private"));
+    }
   }
 
   private static String historyFor(RealCluster user, String note) throws Exception {

@@ -82,7 +82,9 @@ final class TextChain {
   /** The same, with a text that the source does not have. */
   ContentEntry copy(TextReader source, List<StoredRevision> earlier, Streamed text)
       throws IOException {
-    return copyBefore(source, earlier, () -> add(text));
+    // Like a save, a text that is in memory already waits for no room in the heap.
+    return copyBefore(
+        source, earlier, () -> text.isInMemory() ? addTo(last, text.whole()).refs() : add(text));
   }
 
   private ContentEntry copyBefore(
