@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -230,9 +231,23 @@ class SharedServers extends ExternalResource {
       // A new process can be warmed at any time for a page that is closed by now.
       cluster.await(
           "no former process on server " + server,
-          () -> cluster.processes(asked),
-          all -> all.stream().allMatch(process -> epoch(process) > lastEpoch));
+          () -> restartFormer(asked, lastEpoch),
+          List::isEmpty);
     }
+  }
+
+  /** Returns the processes up to this epoch. One that was starting has outlived its restart. */
+  private List<JsonObject> restartFormer(int server, long lastEpoch)
+      throws IOException, InterruptedException {
+    List<JsonObject> former = new ArrayList<>(cluster.processes(server));
+    former.removeIf(process -> epoch(process) > lastEpoch);
+    for (JsonObject process : former) {
+      String setting = process.get("setting").getAsString();
+      if (process.get("state").getAsString().equals("RUNNING") && settings.containsKey(setting)) {
+        cluster.put(server, "/interpreter/setting/restart/" + setting, null);
+      }
+    }
+    return former;
   }
 
   private static long epoch(JsonObject process) {
