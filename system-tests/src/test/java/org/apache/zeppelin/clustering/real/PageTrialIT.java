@@ -42,6 +42,9 @@ public class PageTrialIT {
               + "|Two people have changed the same lines|Note is now running sequentially"
               + "|Multicasting to user \\S+ that is not in connections map");
 
+  /** A plain server pauses too on a busy machine, but only Ratis measures that. */
+  private static final String PAUSE = "Detected pause in JVM or host machine";
+
   /** With Git, a plain server fails one of two renames at the same moment. */
   private static final String WITHOUT_GIT =
       "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.VFSNotebookRepo";
@@ -108,6 +111,7 @@ public class PageTrialIT {
         .matcher(log)
         .results()
         .filter(warning -> !PROVOKED.matcher(warning.group()).find())
+        .filter(warning -> !warning.group().contains(PAUSE))
         .collect(Collectors.toMap(it -> it.group(1), it -> it.group(), (first, later) -> first));
   }
 
