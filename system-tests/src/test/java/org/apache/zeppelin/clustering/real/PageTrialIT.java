@@ -42,8 +42,8 @@ public class PageTrialIT {
               + "|Two people have changed the same lines|Note is now running sequentially"
               + "|Multicasting to user \\S+ that is not in connections map");
 
-  /** A plain server pauses too on a busy machine, but only Ratis measures that. */
-  private static final String PAUSE = "Detected pause in JVM or host machine";
+  /** Only Ratis measures pauses. One of less than a second is usual on a busy machine. */
+  private static final String SHORT_PAUSE = "pause in JVM or host machine approximately 0.";
 
   /** With Git, a plain server fails one of two renames at the same moment. */
   private static final String WITHOUT_GIT =
@@ -111,7 +111,7 @@ public class PageTrialIT {
         .matcher(log)
         .results()
         .filter(warning -> !PROVOKED.matcher(warning.group()).find())
-        .filter(warning -> !warning.group().contains(PAUSE))
+        .filter(warning -> !warning.group().contains(SHORT_PAUSE))
         .collect(Collectors.toMap(it -> it.group(1), it -> it.group(), (first, later) -> first));
   }
 
