@@ -7,7 +7,7 @@
 
   <groupId>org.apache.zeppelin.clustering</groupId>
   <artifactId>zeppelin-cluster-parent</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>zeppelin-cluster (parent)</name>
   <description>Turns several Apache Zeppelin servers into one cluster.</description>

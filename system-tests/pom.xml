@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.apache.zeppelin.clustering</groupId>
     <artifactId>zeppelin-cluster-parent</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0-SNAPSHOT</version>
   </parent>
   <artifactId>system-tests</artifactId>
   <name>system-tests</name>
