@@ -17,7 +17,7 @@ This takes about 15 minutes, and needs root, sshd, systemd and a mounted cgroup 
   --only CASE      only this case of DrillIT, such as disksAreRolledBack, on a new cluster
   --zeppelin DIR   unpacked binary release, which is not changed (default: Zeppelin 0.10.0, assembled
                    from the Maven repository)
-  --from COMMIT    install the module of this commit, 0.5.0 or later, and upgrade it to this build
+  --from COMMIT    install the module of this commit, 0.6.0 or later, and upgrade it to this build
                    (default: the last release)
 USAGE
 }

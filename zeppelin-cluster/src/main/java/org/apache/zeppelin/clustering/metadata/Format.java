@@ -8,20 +8,23 @@ import org.apache.zeppelin.clustering.config.Setting;
  * values, commands and constants they may contain. The replicated state holds the format that all
  * members of the cluster support. Immutable.
  *
- * <p>A running cluster has format 13 while a member has release 0.5.0, and then format 15. Ask a
+ * <p>A running cluster has format 15 while a member has release 0.6.0, and then format 16. Ask a
  * named question here, or {@link MetadataView#supports} for a table, before you write what only
- * format 15 has. The package {@code migration} knows the lower formats.
+ * format 16 has. The package {@code migration} knows the lower formats.
  */
 public final class Format {
 
   /** The highest format that this release supports. */
-  public static final int UNDERSTOOD = 15;
+  public static final int UNDERSTOOD = 16;
 
   /** The highest format to which a server agrees. Tests lower it. */
   public static final Setting<Integer> ACCEPTED = Setting.fixed(UNDERSTOOD);
 
   /** The first format of release 0.6.0. */
   public static final int SAFE_DEFAULTS = 15;
+
+  /** The first format of release 0.7.0. */
+  public static final int REAL_FILES = 16;
 
   private final int number;
   private final String release;

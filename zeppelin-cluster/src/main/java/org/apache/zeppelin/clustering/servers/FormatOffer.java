@@ -31,7 +31,7 @@ public final class FormatOffer {
   private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final String MIXTURE =
       "This server cannot work beside a server with an earlier release of zeppelin-cluster, because the cluster is new or has the data of a release before 0.5.0."
-          + " Stop all servers, upgrade all, and start them again. For an upgrade without a stop, first complete the upgrade to 0.5.0 on all servers";
+          + " Stop all servers, upgrade all, and start them again. For an upgrade without a stop, upgrade all servers to each release in turn";
 
   private final Metadata metadata;
   private final int format;
