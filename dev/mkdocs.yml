@@ -39,6 +39,7 @@ validation:
 # Other pages link to these.
 not_in_nav: |
   /docs/design/
+  /docs/reference/
   /patches/
   /system-tests/
 

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.collect.ImmutableMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,9 @@ import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.junit.Before;
 import org.junit.Test;
 
-/** Compares the table of packages in docs/architecture.md with the sources. */
+/**
+ * Checks the order of the packages, and generates docs/reference/packages.md from their Javadoc.
+ */
 public class PackageTableTest {
 
   /** Maven sets the directory of the module. */
@@ -31,35 +34,126 @@ public class PackageTableTest {
   private static final List<String> MODULES =
       List.of("zeppelin-cluster", "zeppelin-cluster-hooks", "zeppelin-cluster-web");
   private static final String PREFIX = "org.apache.zeppelin.clustering.";
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| (`[a-z.`, ]+`) \\|");
-  private static final Pattern NAME = Pattern.compile("`([a-z.]+)`");
   private static final Pattern USE =
       Pattern.compile(Pattern.quote(PREFIX) + "([a-z.]+)\\.[A-Z]\\w*");
 
-  /** The build makes this package from {@code javax}. */
-  private static final String GENERATED = "jakarta";
+  /** A package may use only those that follow it. */
+  private static final Map<String, List<String>> LAYERS =
+      ImmutableMap.of(
+          "Commands",
+          List.of("cli", "cli.client", "zeppelin.backup", "zeppelin.doctor"),
+          "Adapters",
+          List.of(
+              "zeppelin",
+              "zeppelin.warm",
+              "zeppelin.cron",
+              "zeppelin.runs",
+              "zeppelin.notes",
+              "zeppelin.jobs",
+              "zeppelin.settings",
+              "zeppelin.events",
+              "zeppelin.interpreters",
+              "zeppelin.login",
+              "zeppelin.browsers",
+              "zeppelin.pages",
+              "zeppelin.search",
+              "zeppelin.access",
+              "zeppelin.audit",
+              "zeppelin.monitoring",
+              "zeppelin.services",
+              "zeppelin.config",
+              "zeppelin.check",
+              "zeppelin.release",
+              "javax"),
+          "Features",
+          List.of(
+              "audit",
+              "web",
+              "imports",
+              "runs.report",
+              "drain",
+              "cron",
+              "runs",
+              "jobs",
+              "access",
+              "notes.tree",
+              "notes.forwarding",
+              "notes.saves",
+              "notes",
+              "idle",
+              "warm",
+              "interpreters",
+              "interpreters.applications",
+              "interpreters.life",
+              "interpreters.placement",
+              "storage",
+              "storage.remote",
+              "storage.transfer",
+              "content",
+              "outside",
+              "search",
+              "login",
+              "settings",
+              "install",
+              "logs"),
+          "Coordination",
+          List.of(
+              "servers",
+              "reconcile",
+              "rpc",
+              "metadata.raft",
+              "metadata.retry",
+              "metadata.state",
+              "migration",
+              "metadata",
+              "metadata.records"),
+          "Basics",
+          List.of(
+              "confinement",
+              "segments",
+              "heap",
+              "health",
+              "metrics",
+              "probe",
+              "security",
+              "config",
+              "files",
+              "threads",
+              "words",
+              "hooks"));
 
-  /** Packages in the order of the table. */
-  private List<String> table;
+  private final List<String> table =
+      LAYERS.values().stream().flatMap(List::stream).collect(Collectors.toList());
+
+  /** The first sentence of each package's Javadoc. */
+  private final Map<String, String> tasks = new TreeMap<>();
 
   /** All sources of a package. */
   private final Map<String, String> sources = new TreeMap<>();
 
   @Before
   public void read() throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/architecture.md"));
-    String section = page.substring(page.indexOf("\n## Packages"), page.indexOf("\n## Threads"));
-    table = groups(ROW, section).flatMap(row -> groups(NAME, row)).collect(Collectors.toList());
     for (String module : MODULES) {
       Path top = ROOT.resolve(module).resolve("src/main/java");
       for (Path file : TestFiles.below(top)) {
-        String name = top.relativize(file.getParent()).toString().replace('/', '.') + ".";
-        sources.merge(
-            name.substring(PREFIX.length(), name.length() - 1),
-            Files.readString(file),
-            String::concat);
+        String name =
+            top.relativize(file.getParent()).toString().replace('/', '.').replace(PREFIX, "");
+        String text = Files.readString(file);
+        sources.merge(name, text, String::concat);
+        if (file.endsWith("package-info.java")) {
+          tasks.put(name, firstSentence(text));
+        }
       }
     }
+  }
+
+  private static String firstSentence(String source) {
+    return source
+        .substring(source.indexOf("/**") + 3)
+        .replaceAll("\\s+(\\*\\s+)*", " ")
+        .replaceAll("\\{@\\w+ ([^}]+)}", "`$1`")
+        .split("(?<=\\.) ", 2)[0]
+        .strip();
   }
 
   private static Stream<String> groups(Pattern pattern, String text) {
@@ -69,9 +163,20 @@ public class PackageTableTest {
 
   @Test
   public void tableHasEveryPackage() {
-    Set<String> expected = new TreeSet<>(sources.keySet());
-    expected.add(GENERATED);
-    assertEquals(expected, new TreeSet<>(table));
+    assertEquals("Add new packages to LAYERS", sources.keySet(), new TreeSet<>(table));
+    assertEquals("Give each package a package-info.java", sources.keySet(), tasks.keySet());
+  }
+
+  @Test
+  public void thePageIsUpToDate() throws IOException {
+    StringBuilder page = new StringBuilder();
+    LAYERS.forEach(
+        (layer, names) -> {
+          page.append("\n## " + layer + "\n\n| package | task |\n|---|---|\n");
+          names.forEach(name -> page.append("| `" + name + "` | " + tasks.get(name) + " |\n"));
+        });
+    TestFiles.assertGenerated(
+        "docs/reference/packages.md", "<!-- The rest is generated. -->\n", page);
   }
 
   @Test
@@ -84,7 +189,7 @@ public class PackageTableTest {
                 .filter(used -> table.indexOf(used) >= 0)
                 .filter(used -> table.indexOf(used) < table.indexOf(user))
                 .forEach(used -> wrong.add(user + " uses " + used)));
-    assertTrue("Move these packages in the table, or their classes: " + wrong, wrong.isEmpty());
+    assertTrue("Move these packages in LAYERS, or their classes: " + wrong, wrong.isEmpty());
   }
 
   @Test

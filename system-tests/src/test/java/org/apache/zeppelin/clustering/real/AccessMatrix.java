@@ -18,8 +18,8 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.OperationRights;
  * message to test it.
  *
  * <p>Every constant of {@code Message.OP} has a row. The required right is the one that the module
- * checks; docs/design/operations-table.md lists it. An operation has several rows if variants of
- * its message require different rights.
+ * checks; docs/reference/operations.md lists it. An operation has several rows if variants of its
+ * message require different rights.
  */
 public final class AccessMatrix {
 

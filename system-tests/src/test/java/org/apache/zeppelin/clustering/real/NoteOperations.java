@@ -194,7 +194,7 @@ final class NoteOperations {
       return new Step(operation, data, end, first);
     }
 
-    /** The operation as docs/design/operations-table.md writes it. */
+    /** The operation as docs/reference/operations.md writes it. */
     String inTable() {
       return operation
           .replaceFirst("\\?.*", "")

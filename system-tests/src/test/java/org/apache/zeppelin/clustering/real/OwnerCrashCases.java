@@ -210,16 +210,16 @@ public class OwnerCrashCases {
     assertEquals("broken", interrupted);
   }
 
-  /** {@code OperationsPageTest} compares the page with the code and with Zeppelin. */
+  /** {@code OperationsPageTest} generates the page from the code and from Zeppelin. */
   @Test
   public void eachOperationOfTheTableThatChangesANoteHasAStep() throws IOException {
     Set<String> changing = new TreeSet<>();
-    for (String line : Files.readAllLines(Path.of("..", "docs", "design", "operations-table.md"))) {
+    for (String line : Files.readAllLines(Path.of("..", "docs", "reference", "operations.md"))) {
       String[] cells = line.split("\\|", -1);
       if (cells.length > 6 && cells[1].matches(" [A-Z_]+ .*") && !cells[5].isBlank()) {
         changing.add(cells[1].split(" ", -1)[1]);
-      } else if (cells.length == 5) {
-        CALL.matcher(cells[3]).results().forEach(call -> changing.add(call.group(1)));
+      } else if (cells.length == 5 && !cells[3].isBlank()) {
+        CALL.matcher(cells[1]).results().forEach(call -> changing.add(call.group(1)));
       }
     }
     assertTrue(changing.toString(), changing.containsAll(Set.of("DEL_NOTE", "DELETE notebook/N")));

@@ -7,7 +7,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Lists all methods of Zeppelin that call the module, for all supported releases. */
+/**
+ * Lists all methods of Zeppelin that call the module, for all supported releases.
+ *
+ * <p>To add a hook, add advice to the class for the Zeppelin class, such as {@code SocketHooks}.
+ * Then add a method to {@code Cluster} or one of its parts, and an entry here. A hook may have
+ * several forms, of which each release has exactly one. Advice may change only the bodies of
+ * methods, because some classes are changed after they were loaded. If a hook can skip its body,
+ * append the new digests for each release to {@code compared-bodies.txt}.
+ */
 public final class Hooks {
 
   private static final String STRING = "java.lang.String";

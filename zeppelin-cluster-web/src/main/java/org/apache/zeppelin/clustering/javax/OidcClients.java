@@ -15,6 +15,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Prepares pac4j for concurrent requests, before a web application serves the first one. Uses
  * reflection, because pac4j is not part of Zeppelin. Not thread safe.
+ *
+ * <p>A server that cannot read the provider's discovery document logs out users whose token has
+ * expired, until it succeeds. pac4j drops the refresh token if the answer to a renewal has none, so
+ * the user must log in at the next expiry. Of two tabs that show the provider's page, only the
+ * newer one can complete its login.
  */
 final class OidcClients {
 

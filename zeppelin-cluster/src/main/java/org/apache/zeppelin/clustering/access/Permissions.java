@@ -38,6 +38,10 @@ import org.slf4j.LoggerFactory;
  * </ul>
  *
  * <p>Thread safe. Calls block while the metadata is read or written.
+ *
+ * <p>The output of running paragraphs rests on the lease of the owner. So when the leader has ended
+ * a session because it cannot connect, changes of permissions wait for the length of a lease. That
+ * includes a crash, which looks like a firewall that refuses.
  */
 public final class Permissions {
 

@@ -30,6 +30,10 @@ import org.apache.zeppelin.clustering.migration.StorageChange;
  *   <tr><td>{@link #byImport}</td><td>the command and the request {@code import}</td></tr>
  *   <tr><td>{@link #fromBackup}</td><td>{@code restore --only}; the import of a backup</td></tr>
  * </table>
+ *
+ * <p>A removal writes {@code last-permission/} if a file or backup can show other permissions, or
+ * none. Only the newest records stay. Once their limit is reached, a note without a record may have
+ * had one, so {@code restore --only} or a reload locks it. {@code import} ignores this limit.
  */
 public final class ReturnedNotes {
 

@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
  * servers. Each data source of a user has one JSON text with user name and password.
  *
  * <p>Thread safe. Calls block while the metadata is read or written. Credentials are never logged.
+ *
+ * <p>Removed credentials leave an empty entry, so that an old file does not restore them. With
+ * {@code zeppelin.credentials.persist=false}, credentials stay on their server, because the log is
+ * on a disk.
  */
 public final class SharedCredentials {
 

@@ -8,5 +8,8 @@
  *
  * <p>Where a permission is checked: {@code zeppelin.browsers.MessageGate} for websocket messages
  * and {@code web.NoteRequests} for REST calls.
+ *
+ * <p>Zeppelin's own file keeps the permissions for the case that the module is removed, and can lag
+ * behind.
  */
 package org.apache.zeppelin.clustering.access;

@@ -15,6 +15,10 @@ import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
  * Decides which readers of a note see an automatic version: the owners, and those who could read
  * the note while it had that text. A version carries their names, so the rule needs no clock, and
  * holds after each restore.
+ *
+ * <p>The version of a run has only those who could also read the note at its start. If a stored
+ * version has no names, only owners see it. A hidden version gets the same answer as one that is
+ * gone.
  */
 public final class VersionReaders {
 

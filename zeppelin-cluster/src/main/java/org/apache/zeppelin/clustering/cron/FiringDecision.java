@@ -4,7 +4,12 @@ package org.apache.zeppelin.clustering.cron;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 
-/** What a server does with a due firing, according to the metadata. Pure function. */
+/**
+ * What a server does with a due firing, according to the metadata. Pure function.
+ *
+ * <p>The entry records the decided firings of the last minute. The last one alone is not enough: a
+ * server that returns may decide a firing before it has received the earlier ones.
+ */
 enum FiringDecision {
   /** Nothing: the firing was decided before. */
   DONE,

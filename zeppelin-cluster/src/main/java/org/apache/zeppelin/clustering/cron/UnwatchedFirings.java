@@ -22,6 +22,9 @@ import org.apache.zeppelin.clustering.servers.Servers;
  * minute, this class commits that they are too late: the next firing can be a month away.
  *
  * <p>Thread-safe.
+ *
+ * <p>An outage leaves no record for a schedule that was set in the second before it, or whose
+ * expression or time zone changes meanwhile. A restored cluster has missed nothing.
  */
 final class UnwatchedFirings implements AutoCloseable {
 

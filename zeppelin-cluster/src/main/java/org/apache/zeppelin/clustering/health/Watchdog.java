@@ -10,6 +10,9 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
  * of reading a clock, so a pause of the JVM fails one check at most. Start and close it once.
  *
  * <p>It has a plain thread, because a full heap ends the thread of an executor.
+ *
+ * <p>A web port whose threads are all busy ends no server, because long runs or a hanging directory
+ * server cause that on all servers at once.
  */
 public final class Watchdog implements AutoCloseable {
 

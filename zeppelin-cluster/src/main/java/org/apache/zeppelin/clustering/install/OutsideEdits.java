@@ -19,6 +19,8 @@ import org.apache.zeppelin.clustering.threads.Action;
  * <p>Several servers can share such a file. So each server has a <em>record</em> beside it, with
  * the digest of the content that it has written last, or is about to write. Content that is in no
  * record is an outside edit. Thread-safe.
+ *
+ * <p>With a {@code zeppelin.config.storage.class} of the site's own, no outside edit is noticed.
  */
 public final class OutsideEdits {
 

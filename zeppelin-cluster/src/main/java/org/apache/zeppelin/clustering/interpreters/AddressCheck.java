@@ -18,6 +18,12 @@ import org.apache.zeppelin.clustering.outside.Proof;
 /**
  * Finds out whose process listens at the address of an entry. Another process can have got the
  * port, and a clone of the disks has the entries of its original. Thread-safe; methods block.
+ *
+ * <p>The process answers with its name and pid, and with the <em>sign</em> of its manager: a value
+ * that identifies that server's session. If this cluster lacks the session, another lineage uses
+ * the process. If the manager gives no sign, this server must have witnessed the process, or the
+ * process must call it back. A clone never gets its own sign back, because its host names lead the
+ * process to the original's machines.
  */
 final class AddressCheck {
 

@@ -25,6 +25,10 @@ import org.apache.zeppelin.clustering.outside.Proof;
  * <p>The record also says whose application it is. A server may kill the application only if it has
  * witnessed the last write of the record. A clone of the disks has the record too, but has not
  * witnessed it. The record outlives the entry of its process.
+ *
+ * <p>A server has witnessed a write if its session dates from that life, or from before it. A
+ * record without a process stays for an hour, because a launcher can submit long after its claim
+ * has gone.
  */
 public final class ApplicationRecords {
 

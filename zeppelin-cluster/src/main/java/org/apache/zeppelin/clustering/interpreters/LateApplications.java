@@ -28,6 +28,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Follows the application of a registered process until it runs. A driver in client mode submits it
  * only when its interpreter opens, so the first run waits inside the process. Thread-safe.
+ *
+ * <p>The process accepts no cancel and no {@code close} meanwhile, so a cancelled run goes on
+ * waiting while another run needs the application. Flink's mode {@code yarn} has an application for
+ * each session, and only the first shows its wait.
  */
 public final class LateApplications {
 

@@ -46,6 +46,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The timer's thread measures and kills, and never waits for another server. A survey on the
  * executor, one at a time, finds the processes and compares them with the metadata.
+ *
+ * <p>An orphan is found by the id of its server in its environment. So it must run as Zeppelin's
+ * user, on a system such as Linux. The memory of a process includes its children, swap, and the
+ * files in tmpfs that a measurement finds open for writing. Such a file keeps its memory after a
+ * kill. Nothing is measured while the server of the machine is stopped.
  */
 public final class MachineWatch implements AutoCloseable {
 

@@ -35,6 +35,10 @@ import org.slf4j.LoggerFactory;
  * <p>A server first marks itself as stopping, and then tells all others. Of two servers, at least
  * one thus learns that the other stops. Ending a process elsewhere needs a {@link Proof}, so
  * servers that stop together keep their majority until that is done.
+ *
+ * <p>Servers never get their signal at the same moment, so one whose stop would end the majority
+ * waits some seconds for the others. A process without a mark, such as one in Docker, ends with the
+ * stop of its manager.
  */
 final class ServerStop {
 

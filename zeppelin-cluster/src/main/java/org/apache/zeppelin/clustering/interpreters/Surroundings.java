@@ -31,6 +31,10 @@ import org.slf4j.LoggerFactory;
  * first use of a warm process compares its epoch with these indexes on all servers. So a run costs
  * no commit, and the runs of other users in other notes cost no warm process. The indexes end with
  * their server, so its stop counts as a setup for everybody.
+ *
+ * <p>A paragraph with {@code install}, {@code uninstall}, {@code kinit} or a command such as {@code
+ * conda update} also counts for everybody. Any other setup by another user in another note is
+ * missed.
  */
 public final class Surroundings {
 

@@ -29,5 +29,13 @@
  *
  * <p>The next owner of the note reads the records, and begins at step 2. No class here uses
  * Zeppelin, and only {@link JobRunner} and {@link JobQueues} use threads.
+ *
+ * <p>No job enters Zeppelin's {@code RemoteScheduler}. {@code %md} and {@code %angular} can be
+ * repeated without harm, so they need no save that names their process. A job that may have been
+ * sent never starts a process.
+ *
+ * <p>A process without the module's jar takes no ids. The next owner then gets the paragraph's
+ * latest result if it was saved as RUNNING, and otherwise ends a sent job with the reason. Each
+ * step of a run needs one more save there.
  */
 package org.apache.zeppelin.clustering.jobs;

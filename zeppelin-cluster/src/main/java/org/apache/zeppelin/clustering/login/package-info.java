@@ -6,5 +6,8 @@
  * conf/shiro.ini} names.
  *
  * <p>The adapter to Zeppelin's tickets is {@code zeppelin.login.LoginGateway}.
+ *
+ * <p>An idle login ends after its timeout, the interval at which its use is written, and 5 minutes
+ * for different clocks.
  */
 package org.apache.zeppelin.clustering.login;

@@ -10,6 +10,9 @@ import java.util.Locale;
  * <p>The origin separates what the random bits cannot. A server of an earlier release has no
  * identity. It can be a member of a cluster that got its identity in an upgrade, but never of one
  * that was created with it.
+ *
+ * <p>A cluster that got its identity in an upgrade therefore cannot recognise a member's disk from
+ * another cluster that never had one.
  */
 public final class ClusterIdentity {
 

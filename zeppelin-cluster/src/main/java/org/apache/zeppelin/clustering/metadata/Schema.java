@@ -67,10 +67,15 @@ import org.apache.zeppelin.clustering.metadata.wire.WebhookEntry;
 
 /**
  * Declares each kind of record in the replicated state. Backups, the removal of a note, the rename
- * of a user and the table in docs/design/metadata.md follow from these declarations.
+ * of a user and docs/reference/tables.md follow from these declarations.
  *
  * <p>Keys and encodings never change, because logs, snapshots and backups contain them. That is the
  * only reason for the prefix {@code lock/}: its rows lock nothing.
+ *
+ * <p>To add a kind of record, add a struct to {@code Metadata.thrift} and to its union {@code
+ * EntryValue}, and run {@code dev/regenerate-thrift.sh}. Then declare its table here, with {@code
+ * since} for an unreleased format, and with {@code onRename} if its rows contain names of users.
+ * During a rolling upgrade, use the table only when {@code view.supports(table)} is true.
  */
 public final class Schema {
 

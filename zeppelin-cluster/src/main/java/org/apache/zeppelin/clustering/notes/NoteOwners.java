@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
  * longer, so {@link #owns} proves nothing: see {@link #requireConfirmed}.
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}. Any thread may call.
+ *
+ * <p>The notes of an owner stay in its memory, because a run in a dropped note is lost. A note is
+ * never released during a write, which could replace edits of the next owner. A note that cannot be
+ * saved stays, also after the time limit of a drain: only this server has its changes.
  */
 public final class NoteOwners implements AutoCloseable {
 

@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * Keeps checking that this server has the same working directory of interpreter processes as the
  * others. One thread calls {@link #check} repeatedly. No other thread touches the folder, so a file
  * system that hangs blocks nothing else.
+ *
+ * <p>A launch in the 10 s before the check notices a hanging folder can wait for its timeout.
+ * Running processes are not stopped.
  */
 public final class WorkingDirectory {
 

@@ -8,5 +8,14 @@
  *
  * <p>The calls are defined in {@code ClusterService.thrift}. Who may connect is decided in {@code
  * security}.
+ *
+ * <p>Each call has its own connection until it is answered, and each connection occupies a thread
+ * of the called server. Calls beyond the limit wait on the calling server, where it is certain that
+ * they were not sent.
+ *
+ * <p>A tunnel leads only to a process on the server's own machine that the metadata has under the
+ * requested epoch. It ends with the session of either server. Three calls to a process never use
+ * one, and contain nothing secret: the check whether it lives, the request to end, and the request
+ * to report to another manager.
  */
 package org.apache.zeppelin.clustering.rpc;

@@ -13,6 +13,12 @@ import org.apache.zeppelin.clustering.metadata.records.RunState;
 /**
  * Records in a {@link RunState} where its steps leave their variables, and finds the lost ones. It
  * has no clock, thread or socket. Not thread safe.
+ *
+ * <p>Variables are lost if the group has another epoch, or if {@code process-end/part/} records the
+ * end of the session or of its Python. {@code %md} and {@code %angular} have nothing to lose, and
+ * neither has {@code %sh} while it keeps its machine. A step that has succeeded is checked once
+ * more, because Python can be replaced while the job waits in its process. All Python interpreters
+ * of a session count as one.
  */
 final class RunVariables {
   private final RunState state;

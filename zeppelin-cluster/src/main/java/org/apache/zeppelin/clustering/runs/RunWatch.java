@@ -25,6 +25,9 @@ import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
  * its run. The owner also saves the age in the run, for servers that start later.
  *
  * <p>One thread calls {@link #check}; any thread may call the other methods. None blocks.
+ *
+ * <p>The time in which all servers are down does not count. A server that has started during a run
+ * can apply its time limit up to a minute late.
  */
 final class RunWatch {
   static final String NO_SLOT =

@@ -5,5 +5,9 @@
  *
  * <p>{@link org.apache.zeppelin.clustering.runs.Runs} is the interface for pages and commands.
  * {@code RunDriver} is the loop over the paragraphs, and {@code RunCoordinator} gives each run one.
+ *
+ * <p>A drained server leaves a run between two paragraphs. A run fails after 30 s if the next owner
+ * cannot read its note. A {@code z.runNote} of a running note is no run: its paragraphs become
+ * jobs, and only their first failure leaves a record.
  */
 package org.apache.zeppelin.clustering.runs;

@@ -13,6 +13,9 @@ import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
  *
  * <p>{@code tickMillis} is the leader's monotonic clock. Other clocks are stored as offsets from
  * it.
+ *
+ * <p>Two servers cannot tell which of their clocks drifts slowly. If they start with clocks that
+ * differ by more than 5 minutes, no scheduled note starts.
  */
 final class ClockAgreement {
 

@@ -30,6 +30,12 @@ import org.apache.zeppelin.clustering.segments.TextReader;
  * changed and commits the pointer.
  *
  * <p>For one thread and one call. A note has one purge at a time.
+ *
+ * <p>A purge is refused during a run, whose version and record would bring the text back. The
+ * copies get higher segment numbers than a range that is reserved for the saves, because a commit
+ * lets the servers delete the owner's unneeded segments with lower ones. The commit also writes
+ * {@code purge/last}, upon which each server cleans its Raft log, its plain files and its search
+ * index.
  */
 final class HistoryPurge {
 

@@ -16,6 +16,10 @@ import java.util.Set;
 /**
  * Identifies each result in the JSON of a note by its paragraph and the date of its end. Pure
  * functions, which skip the output itself.
+ *
+ * <p>Before a run by a schedule or by REST, a note gets a version if it has a result that its
+ * newest revision and versions lack. The rest of the text cannot decide that, because it changes
+ * after every run.
  */
 final class ResultMarks {
   private ResultMarks() {}

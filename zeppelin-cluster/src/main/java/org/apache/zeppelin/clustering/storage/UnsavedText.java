@@ -27,6 +27,11 @@ import org.apache.zeppelin.clustering.outside.Moment;
 /**
  * The text of a note that its owner could not save before a stop, and the rules by which it becomes
  * a version. Its file is the JSON of the note, with one more field in the first line.
+ *
+ * <p>The text never replaces the note, because users can have changed that since. It is deleted
+ * after a removal or a purge. After a change of the permissions, it is only for those who could
+ * read the note at the stop, and still can. After a restore or a rollback of the cluster, it stays
+ * in its file.
  */
 public final class UnsavedText {
   private static final Gson GSON = new Gson();

@@ -16,7 +16,7 @@ import org.apache.zeppelin.clustering.notes.saves.Change;
 
 /**
  * Finds the note of a call to Zeppelin's REST API and the right that the call needs.
- * docs/design/operations-table.md has the full list.
+ * docs/reference/operations.md has the full list.
  */
 public final class NoteRequests {
 

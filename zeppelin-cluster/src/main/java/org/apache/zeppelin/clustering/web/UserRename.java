@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each step can be repeated. The first one commits the kind of the change, because the new name
  * is in use after an interruption. Blocks.
+ *
+ * <p>A colleague who has only read notes is unknown to the cluster, and looks like a new name. So
+ * credentials move only after a confirmation with {@code --same-person}.
  */
 final class UserRename {
 

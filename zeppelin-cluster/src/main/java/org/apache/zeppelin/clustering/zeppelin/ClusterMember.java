@@ -45,6 +45,9 @@ import org.apache.zeppelin.socket.NotebookServer;
  * The parts that need Zeppelin's notebook and interpreter settings. The constructor builds them in
  * phases, each from earlier ones, and then lists the order of their start. They close in the
  * reverse order. {@link MemberFactory} has their arguments.
+ *
+ * <p>To add a part, call its constructor in {@code MemberFactory}, and add it to {@code parts}
+ * here, below the parts that it needs.
  */
 @TouchesZeppelin("put the module together from what Zeppelin has made")
 final class ClusterMember implements MemberNotes.Later {

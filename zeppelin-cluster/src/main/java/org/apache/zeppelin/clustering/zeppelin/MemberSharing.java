@@ -13,6 +13,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The steps around a change of a note's permissions, on its owner. New readers get nothing from
  * before the change, and former readers nothing from after it. Any thread may call.
+ *
+ * <p>The note is saved before further users get it, because a later save could keep a text that was
+ * deleted before. A revocation waits for the reads and clones that have passed the former check,
+ * but not for ever, so that a stalled client cannot block it.
  */
 final class MemberSharing implements PermissionGateway.Member {
   private static final Logger LOGGER = LoggerFactory.getLogger(MemberSharing.class);

@@ -38,6 +38,9 @@ import org.slf4j.LoggerFactory;
  * Takes over the processes that a Zeppelin without the module has left in its recovery storage.
  * This is done once, because the addresses there get out of date. The storage is only read. A
  * process that cannot be taken over keeps running, and is named in the report of the installation.
+ *
+ * <p>A run that ends before a server asks for it ends as ERROR, unless the plain server had {@code
+ * zeppelin.interpreter.result.cache}.
  */
 @TouchesZeppelin("take over the processes in the recovery storage")
 final class PlainProcesses implements AutoCloseable {

@@ -16,6 +16,8 @@ import org.eclipse.jetty.http.HttpVersion;
  * <p>Without {@code -javaagent} there are no hooks, but the jar is still on the class path. Jetty 9
  * to 11 creates each provider of this interface before it opens a port, and Zeppelin starts its
  * scheduler later. Jetty does not use an encoder for HTTP/0.9.
+ *
+ * <p>This guard cannot run without the jar, or on Java 8.
  */
 @TouchesZeppelin("refuse a start of a member without the module")
 public final class PlainStartGuard implements HttpFieldPreEncoder {

@@ -78,7 +78,7 @@ public class AuditRuleTest {
     Set<String> routes = routes();
     assertTrue(routes.toString(), routes.containsAll(List.of("PUT credential", "POST admin")));
     // The page also has the routes of later releases.
-    routes.addAll(found("`((?:POST|PUT|DELETE) [^`]+)`", page("design/operations-table.md")));
+    routes.addAll(found("`((?:POST|PUT|DELETE) [^`]+)`", page("reference/operations.md")));
     assertTrue(routes.contains("PUT notebook/N/revision/R"));
     routes.removeIf(AuditRule::isDecided);
     assertEquals("Add these routes to AuditRule", Set.of(), routes);

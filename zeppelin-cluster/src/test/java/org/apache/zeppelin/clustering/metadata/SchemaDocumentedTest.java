@@ -14,8 +14,8 @@ import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.junit.Test;
 
 /**
- * Generates the list of tables in the design page. After a change of the {@link Schema}, the test
- * writes it again and fails once.
+ * Generates the reference page of the tables. After a change of the {@link Schema}, the test writes
+ * it again and fails once.
  */
 public class SchemaDocumentedTest {
 
@@ -35,7 +35,7 @@ public class SchemaDocumentedTest {
     Schema.tables().forEach(table -> page.append(line(cells(table, types.get(table)))));
 
     TestFiles.assertGenerated(
-        "docs/design/metadata.md", "<!-- The rest is generated from Schema.java. -->\n", page);
+        "docs/reference/tables.md", "<!-- The rest is generated from Schema.java. -->\n", page);
   }
 
   private static List<String> cells(Table<?> table, String type) {

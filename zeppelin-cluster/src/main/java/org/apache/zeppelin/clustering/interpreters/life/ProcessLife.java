@@ -43,7 +43,10 @@ public final class ProcessLife<P> {
   /** A drain does not stop a process between two runs that follow each other. */
   static final long QUIET_MILLIS = 3_000;
 
-  /** See {@code docs/design/interpreters.md} for the transitions. */
+  /**
+   * A stop, an exit or a deleted entry leads to STOPPING, and an entry that names another manager
+   * to RELEASED.
+   */
   public enum Phase {
     /** Not managed here. Runs that began here may still use previous connections. */
     RELEASED,

@@ -17,6 +17,11 @@ import org.apache.zeppelin.clustering.metadata.Membership;
  * Decides whether a disk of this server hangs, and whether the cluster works better without this
  * server. Time passes only by {@link #tick}, so a pause of the JVM is no wait for a disk. Thread
  * safe.
+ *
+ * <p>Ratis answers heartbeats without the disk, so a leader with a hanging disk would stay the
+ * leader and commit nothing. Such a server withdraws from Raft and ends its session, if a majority
+ * of the voters has written three times faster meanwhile. It takes part again when its disk works,
+ * or when the others have no majority without it.
  */
 final class DiskDecision {
   /** Writes in time after which a disk works again, so that one lucky write moves no work back. */

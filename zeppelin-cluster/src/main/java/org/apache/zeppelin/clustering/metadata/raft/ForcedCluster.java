@@ -38,6 +38,10 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 /**
  * Makes a stopped server the only member of a cluster with a new identity, which has the metadata
  * of the previous one. Its log begins with a snapshot. It deletes nothing. Used by one thread.
+ *
+ * <p>It replays the whole log, including entries that had no majority, and ends all sessions and
+ * logins. The log index rises by 10^9, because the lost servers can have used further indexes as
+ * epochs and as names of segments.
  */
 public final class ForcedCluster {
 

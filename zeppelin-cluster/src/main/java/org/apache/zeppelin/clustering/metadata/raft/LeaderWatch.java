@@ -16,6 +16,8 @@ import org.slf4j.LoggerFactory;
  * is kept pending at the leader. If the process ends, the connection breaks, and the host refuses
  * new connections. If the leader is paused or cut off, the connection does not break; the election
  * timeout handles these cases.
+ *
+ * <p>A firewall that refuses the connections of one server only can cause one needless election.
  */
 final class LeaderWatch {
 

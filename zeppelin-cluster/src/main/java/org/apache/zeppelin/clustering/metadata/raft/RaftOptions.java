@@ -26,6 +26,9 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 /**
  * Converts the settings of this module to those of Ratis, with the reason for each change of a
  * default.
+ *
+ * <p>A voter and then the new leader flush their votes before the first heartbeat. If these two
+ * fsyncs take longer than the minimal election timeout, elections repeat.
  */
 final class RaftOptions {
 

@@ -12,6 +12,9 @@ import org.slf4j.LoggerFactory;
  * Replaces the Raft server of this JVM after a failure, as soon as its disk can be written. Ratis
  * itself never writes its log again. One thread calls {@link #run} every second; the other methods
  * are thread safe and do not block.
+ *
+ * <p>The new state machine publishes nothing until it has passed the former one. The JVM exits if
+ * Ratis keeps failing on a writable disk, or does not close.
  */
 final class RaftRestarts implements Runnable {
   /** Failures in a row that the disk does not explain, after which only a new JVM can help. */

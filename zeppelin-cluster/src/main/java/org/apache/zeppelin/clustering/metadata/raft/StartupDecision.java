@@ -5,7 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 
-/** How a server starts, depending on the state of the cluster that the other servers report. */
+/**
+ * How a server starts, depending on the state of the cluster that the other servers report.
+ *
+ * <p>Two files in the server's directory keep this state. {@code joining} repeats a start without a
+ * vote after a restart. {@code member} records that the server has run: with this file and without
+ * the data, the server refuses to start.
+ */
 enum StartupDecision {
   /** The server was a member in its last run, and continues with its log. */
   RETURN,

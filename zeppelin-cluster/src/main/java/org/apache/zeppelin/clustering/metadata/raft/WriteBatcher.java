@@ -15,6 +15,9 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
  * Combines writes of this server into messages to the leader (group commit). Writes wait while
  * enough messages are in flight, and are then sent together, in order. Two writes of one message
  * never touch the same key. A write that comes alone is sent at once. Not thread safe.
+ *
+ * <p>The writes of one message share a log index, so none of them may open or end a session. Each
+ * succeeds or fails by itself.
  */
 final class WriteBatcher {
 

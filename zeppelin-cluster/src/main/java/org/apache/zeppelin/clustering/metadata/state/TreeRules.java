@@ -30,6 +30,9 @@ import org.apache.zeppelin.clustering.migration.OldTree;
 /**
  * Applies the commands of the tree of notes, within a {@link CommandBatch}. A note has one path,
  * and a path has one note. {@link OldTree} has the differences of old logs.
+ *
+ * <p>Folders are merged if the new path has notes. If two notes would have one path, nothing is
+ * moved, but a folder that goes to the trash gets another name.
  */
 final class TreeRules {
 

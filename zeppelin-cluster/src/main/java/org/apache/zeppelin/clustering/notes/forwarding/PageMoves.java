@@ -30,6 +30,12 @@ import org.slf4j.LoggerFactory;
  * {@link BackupSaves}, the request is a REST call with a path that Zeppelin does not have.
  *
  * <p>No note moves before {@link #start}. Any thread may call.
+ *
+ * <p>The owner saves and releases the note as in a drain, and passes on the open rounds of the
+ * page. A note stays while a request, a run, an unsaved change or a message for the page is under
+ * way. It also stays if {@code zeppelin.note.file.exclude.fields} is set, because only the owner
+ * has these fields. If a server fails during the move, or another request claims the note first,
+ * the move becomes an ordinary change of the owner.
  */
 final class PageMoves {
   static final String PATH = "cluster-note-move";

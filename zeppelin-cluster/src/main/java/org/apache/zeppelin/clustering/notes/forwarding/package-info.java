@@ -5,5 +5,11 @@
  * <p>{@link UserRequests} and {@link RestForwarder} forward the requests of users to the owner.
  * {@link RemoteBrowsers} represents the browsers of other servers on the owner. {@link OpenNotes}
  * connects these parts with those of the package {@code notes}, and releases unused notes.
+ *
+ * <p>The owner handles a message with Zeppelin's own {@code onMessage}, on a socket object that
+ * represents the browser.
+ *
+ * <p>The owner passes a REST call to its own resources, without HTTP. The first server polls for
+ * the answer of a call that waits for a run, and thus detects the loss of the owner.
  */
 package org.apache.zeppelin.clustering.notes.forwarding;

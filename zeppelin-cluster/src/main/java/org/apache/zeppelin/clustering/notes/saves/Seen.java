@@ -14,6 +14,10 @@ import java.util.StringJoiner;
  * has digests: of the title, and {@code NAME=VALUE} for each form and setting with simple values.
  * In personalised mode they describe all recent versions of the user's copy, each also with {@code
  * text:TEXT}. {@link Mark} has the shared text.
+ *
+ * <p>The server returns a change for a new round if it has crossed another change of these fields.
+ * If two changes of a chart or of the whole note's fields cross, the later one counts, as in
+ * Zeppelin.
  */
 final class Seen {
 

@@ -41,6 +41,10 @@ import org.slf4j.LoggerFactory;
  * <p>Messages about late runs are only in memory, because the next server finds them again.
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}. Thread-safe.
+ *
+ * <p>A message does not end with its note, because a pipeline can remove the note right after the
+ * run. Backups leave it out, so a restored cluster repeats none. If no server has a webhook, unsent
+ * messages stay.
  */
 public final class Outbox implements AutoCloseable {
 

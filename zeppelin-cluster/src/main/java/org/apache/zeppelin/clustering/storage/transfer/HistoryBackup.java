@@ -32,6 +32,8 @@ import org.apache.zeppelin.clustering.segments.TextReader;
  * The automatic versions and the removed notes in a backup. They stay segments, because a file for
  * each version would multiply the size of the backup. An object reads them, and is thread-safe; a
  * {@link Writer} writes them.
+ *
+ * <p>An import copies their texts as a purge does, because the id of a segment belongs to one log.
  */
 public final class HistoryBackup {
   /** Below the notebook directory. Zeppelin ignores folders whose names start with a dot. */

@@ -31,6 +31,8 @@ import org.apache.zeppelin.user.AuthenticationInfo;
  * <p>Zeppelin changes notes in many places. So this class does not follow the changes, but compares
  * a note while {@linkplain #edits edits} are open: at their start and end, before a save, and
  * before it answers. A difference is charged to each unnamed user with an open edit. Thread-safe.
+ *
+ * <p>So two requests at the same moment can cause a needless mark, but no missing one.
  */
 @TouchesZeppelin(CodeAuthors.PURPOSE)
 public final class CodeAuthors {

@@ -17,7 +17,7 @@ import org.apache.zeppelin.clustering.notes.saves.Change;
 /**
  * An operation that browsers may send, with the notes that it refers to, the right that it needs
  * and what it changes. An operation that is not in the table below is refused.
- * docs/design/operations-table.md gives the reasons. Immutable.
+ * docs/reference/operations.md is generated from it. Immutable.
  */
 final class Operation {
 

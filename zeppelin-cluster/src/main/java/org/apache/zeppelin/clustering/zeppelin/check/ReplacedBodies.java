@@ -22,6 +22,9 @@ import org.apache.zeppelin.clustering.hooks.Hooks;
 /**
  * Finds changes in the code of Zeppelin that the module skips, or whose result it replaces. A fix
  * in such code has no effect in a cluster, unless the module has it too.
+ *
+ * <p>Another compiler can generate other instructions from the same source, which causes a needless
+ * warning. A build with {@code -Pcluster} is not compared, because its bodies contain the advice.
  */
 public final class ReplacedBodies {
 

@@ -14,7 +14,12 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stops the start if Zeppelin lacks a member that the module uses. */
+/**
+ * Stops the start if Zeppelin lacks a member that the module uses.
+ *
+ * <p>The main thread creates the module's objects during the check, so their constructors must not
+ * write data or open a port.
+ */
 public final class StartCheck {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(StartCheck.class);

@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
  * Adds the page "Cluster" to the menus of Zeppelin's web interfaces, and the script that looks
  * after their connection. Zeppelin inserts the value of a setting into their {@code index.html};
  * this class adds a script to this value.
+ *
+ * <p>The modules of the script are joined into one line, so they use only block comments and ASCII,
+ * and their top-level names differ.
  */
 @TouchesZeppelin("read the settings")
 public final class MenuEntry {

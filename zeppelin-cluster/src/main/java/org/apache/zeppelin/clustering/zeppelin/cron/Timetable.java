@@ -18,6 +18,9 @@ import org.quartz.CronExpression;
  * Finds the firings that become due as time passes. Quartz's scheduler cannot do that for a
  * cluster, because it reads the clock and the time zone of its machine. Has no clock; not
  * thread-safe.
+ *
+ * <p>If the time jumps forward, only the last firing runs, and the five before it are recorded as
+ * missed. A firing in the hour that daylight saving time omits is missed too.
  */
 @TouchesZeppelin("find the times of a schedule as Zeppelin does")
 final class Timetable {

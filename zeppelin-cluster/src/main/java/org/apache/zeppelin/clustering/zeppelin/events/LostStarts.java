@@ -14,6 +14,12 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 /**
  * Finds out whether a {@code z.run} or {@code z.runNote} of a job may have failed. A process
  * without the module's jar only logs that. Thread-safe.
+ *
+ * <p>No answer of a server can make such code fail, so the job keeps its success and gets a
+ * warning. If a call has failed at a server, the warning is in the result and the run. If the job
+ * has only lost its manager, owner or connection, the result stays unchanged. A warning can be
+ * needless, because the code may have made no call. A call that fails after the end of its job is
+ * only in the log of the process.
  */
 public final class LostStarts {
   private static final int REMEMBERED_PARAGRAPHS = 1_000;

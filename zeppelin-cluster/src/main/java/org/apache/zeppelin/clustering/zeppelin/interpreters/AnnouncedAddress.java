@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
  * Chooses the address that the event server and the interpreter processes of this machine give to
  * others. If the machine's name has a loopback address, Zeppelin takes that of any interface. This
  * can be Docker's bridge, which has the same address on all machines. Thread-safe.
+ *
+ * <p>{@code ZEPPELIN_LOCAL_IP} has precedence. A site must set it in {@code conf/zeppelin-env.sh}
+ * if processes start through {@code ssh} or {@code sudo}, which drop the server's environment.
  */
 public final class AnnouncedAddress {
 

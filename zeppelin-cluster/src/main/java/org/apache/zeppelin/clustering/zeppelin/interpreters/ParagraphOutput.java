@@ -17,6 +17,10 @@ import org.apache.zeppelin.clustering.zeppelin.release.ResentOutput;
  * <p>While events may be missing, it holds back all others, so that no page shows a line before an
  * earlier one. The whole output ends this. Thread-safe; it calls the pages under its lock, which
  * keeps the order.
+ *
+ * <p>Zeppelin's limit of the output does not count the redraws of a progress bar, so this copy has
+ * its own bound. Beyond it, a notice replaces the beginning. The result of the paragraph stays
+ * whole.
  */
 final class ParagraphOutput {
 

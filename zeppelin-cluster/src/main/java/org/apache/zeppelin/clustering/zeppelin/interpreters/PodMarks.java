@@ -17,6 +17,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Ties the objects of the site's templates to one launch, before Zeppelin's launcher creates them.
  * Each tag becomes the key of a label. Thread-safe.
+ *
+ * <p>If a template does not pass {@code -i} and the group in {@code args}, the process registers
+ * under its group. A late registration of another pod can then fail a start, but cannot take its
+ * place: the launcher calls its pod by the name of its Service.
  */
 final class PodMarks {
 

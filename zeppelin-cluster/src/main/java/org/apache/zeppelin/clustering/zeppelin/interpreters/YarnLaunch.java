@@ -11,7 +11,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The ways in which an interpreter gets an application on YARN, and what the module adds. */
+/**
+ * The ways in which an interpreter gets an application on YARN, and what the module adds.
+ *
+ * <p>A registration contains only an address and the argument that names the group. A process on
+ * YARN therefore gets {@code GROUP.TAG} as this argument. After a restart of Flink in the mode
+ * {@code yarn-application}, YARN shows FAILED with the exit code 0, as with a plain Zeppelin.
+ */
 public enum YarnLaunch {
   /** The driver is in the application. */
   SPARK("spark.yarn.tags", "spark.files", ","),

@@ -417,7 +417,10 @@ public final class ZeppelinNotes implements LocalNotes {
         && inMemory(noteId).filter(ZeppelinNotes::isPortable).isPresent();
   }
 
-  /** docs/design/notes.md has the reasons. */
+  /**
+   * The user would wait for a large note, and a firing could claim a scheduled one for a third
+   * server. The other kinds have state that is only in the owner's memory.
+   */
   static boolean isPortable(Note note) {
     return bytes(note) <= PORTABLE_BYTES
         && !note.isPersonalizedMode()

@@ -10,6 +10,10 @@ import org.apache.zeppelin.resource.ResourceSet;
  * The values of other processes, in which Zeppelin's pool searches. A search that finds nothing
  * waits for processes that have not answered, because they may have the value. This class runs in
  * the interpreter process.
+ *
+ * <p>It raises an error after 60 s, also for a name that no process has: nobody can know that until
+ * all have answered. A process that has been silent for the grace time no longer counts. Otherwise
+ * a lost machine would fail each search for a missing name.
  */
 @TouchesZeppelin("let z.get wait for a process that does not answer")
 @SuppressWarnings("serial") // The pool never gives this list away.

@@ -13,7 +13,14 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 
-/** Guards each step from the stored bytes of a note to its object. Any thread may call. */
+/**
+ * Guards each step from the stored bytes of a note to its object. Any thread may call.
+ *
+ * <p>A load waits until twice the stored length is free. Without room, the claim fails, so that
+ * another server can take the note. A note that is damaged or too large gets an owner, but no
+ * object in memory, and each request tries the load again. Zeppelin's plugin for a storage such as
+ * S3 reads and parses in one step, so these loads do not wait for room.
+ */
 @TouchesZeppelin("be the storage of notes")
 public final class NoteLoads {
 

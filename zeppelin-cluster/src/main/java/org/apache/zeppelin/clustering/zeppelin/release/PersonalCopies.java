@@ -32,6 +32,10 @@ import org.slf4j.LoggerFactory;
  * Stores each user's paragraphs of a note in personalised mode, which Zeppelin keeps only in
  * memory. They are a field of the stored JSON that Zeppelin's parser ignores, so nothing that
  * Zeppelin makes from a note contains them. Any thread may call.
+ *
+ * <p>The copies of users who only read are stored too. Otherwise these users would get the last
+ * runner's text. As in Zeppelin, reloading the note or restoring a revision discards the copies. A
+ * restored backup and an administrator's {@code import} keep them.
  */
 @TouchesZeppelin("keep the personalised paragraphs of a note for its next owner")
 public final class PersonalCopies {

@@ -18,6 +18,8 @@ import org.slf4j.LoggerFactory;
  * Sends the output of a job in a personalised note with the name of its user. Zeppelin's events
  * name only the paragraph, which several users can run at once. Their field for it gets an
  * <em>address</em> instead. Instances are in the interpreter process.
+ *
+ * <p>Links to Spark jobs are missing while two users run the paragraph in one process.
  */
 @TouchesZeppelin(ProcessServer.PERSONAL)
 public final class PersonalOutput implements InterpreterOutputListener {

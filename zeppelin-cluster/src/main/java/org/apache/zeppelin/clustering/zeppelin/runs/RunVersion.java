@@ -21,6 +21,10 @@ import java.util.function.UnaryOperator;
 /**
  * Turns the JSON of a saved note into the version of a run. The saved note has its own form values,
  * the edits since the start, and results of other runs. Returns the same array if nothing differs.
+ *
+ * <p>The version has the id of the run, so a server that continues the run adds no second one. If
+ * the heap has no room for a copy, a run that has succeeded without parameters keeps the saved
+ * note, and any other keeps no version.
  */
 final class RunVersion implements UnaryOperator<byte[]> {
   /** Writes as Zeppelin does, so that the version shares its unchanged chunks with the note. */

@@ -15,7 +15,12 @@ import org.apache.zeppelin.notebook.Paragraph;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the parameters of a run that set no form. Zeppelin ignores them without a message. */
+/**
+ * Finds the parameters of a run that set no form. Zeppelin ignores them without a message.
+ *
+ * <p>Code creates its forms only when it runs. So at the start of a run, and after a failure, each
+ * parameter is accepted whose name is in quotes in a paragraph.
+ */
 @TouchesZeppelin("name the parameters of a run that no form has")
 final class UnknownParameters {
   private static final Logger LOGGER = LoggerFactory.getLogger(UnknownParameters.class);

@@ -7,52 +7,70 @@ import static org.junit.Assert.assertTrue;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.ws.rs.HttpMethod;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.audit.AuditRule;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.web.NoteRequests;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.rest.NotebookRestApi;
-import org.junit.Before;
 import org.junit.Test;
 
-/** Compares the operations in {@code docs/design/operations-table.md} with the code. */
+/**
+ * Requires a decision about each operation of Zeppelin, and generates docs/reference/operations.md.
+ * After a change of a route, a right or a save, the test writes the page again and fails once.
+ */
 public class OperationsPageTest {
 
   /** Operations of later releases. The tests run with the classes of 0.10. */
   private static final Set<String> SINCE_0_10 =
       Set.of("JOB_MANAGER_DISABLED", "CANCEL_ALL_PARAGRAPHS");
 
-  private String page;
-  private final Map<String, String> handled = new TreeMap<>();
+  /** Messages that only servers send. */
+  private static final Set<String> TO_BROWSERS =
+      Set.of(
+          "NOTE",
+          "NOTES_INFO",
+          "NOTE_UPDATED",
+          "PARAGRAPH",
+          "PARAGRAPH_ADDED",
+          "PARAGRAPH_REMOVED",
+          "PARAGRAPH_MOVED",
+          "PROGRESS",
+          "PARAGRAPH_APPEND_OUTPUT",
+          "PARAGRAPH_UPDATE_OUTPUT",
+          "PARAS_INFO",
+          "COMPLETION_LIST",
+          "AUTH_INFO",
+          "ERROR_INFO",
+          "SESSION_LOGOUT",
+          "ANGULAR_OBJECT_UPDATE",
+          "ANGULAR_OBJECT_REMOVE",
+          "CONFIGURATIONS_INFO",
+          "APP_APPEND_OUTPUT",
+          "APP_UPDATE_OUTPUT",
+          "APP_LOAD",
+          "APP_STATUS_CHANGE",
+          "INTERPRETER_BINDINGS",
+          "INTERPRETER_SETTINGS",
+          "RUN_PARAGRAPH_USING_SPELL",
+          "INTERPRETER_INSTALL_STARTED",
+          "INTERPRETER_INSTALL_RESULT",
+          "COLLABORATIVE_MODE_STATUS",
+          "NOTE_RUNNING_STATUS",
+          "NOTICE",
+          "CONVERTED_NOTE_NBFORMAT",
+          "JOB_MANAGER_DISABLED");
 
-  @Before
-  public void read() throws IOException {
-    page = Files.readString(Path.of("..", "docs", "design", "operations-table.md"));
-    for (String line : page.split("\n")) {
-      String[] cells = line.split("\\|");
-      // The first release can follow in parentheses.
-      String operation = cells.length > 5 ? cells[1].trim().split(" ")[0] : "";
-      if (operation.matches("[A-Z_]+")) {
-        handled.put(
-            operation,
-            String.join(" ", cells[2].trim(), cells[3].trim(), cells[4].trim()).trim()
-                + ", changes "
-                + cells[5].trim());
-      }
-    }
-  }
+  /** Calls about notes that the class {@code NotebookRestApi} of 0.10 lacks. */
+  private static final Set<String> FURTHER_CALLS =
+      Set.of("POST notebook/N/revision", "PUT notebook/N/revision/R", "POST helium/load/N/P");
 
   private static Set<String> operations() {
     Set<String> operations = new TreeSet<>(SINCE_0_10);
@@ -60,54 +78,14 @@ public class OperationsPageTest {
     return operations;
   }
 
-  @Test
-  public void everyZeppelinOperationIsOnThePage() {
-    for (String operation : operations()) {
-      assertTrue(
-          operation + " is not on the page", page.matches("(?s).*\\b" + operation + "\\b.*"));
-    }
-  }
-
-  @Test
-  public void tableMatchesTheCode() {
-    assertTrue(handled.size() > 50);
-    for (String operation : operations()) {
-      assertEquals(
-          operation,
-          Optional.ofNullable(handled.get(operation)),
-          Operation.of(operation).map(OperationsPageTest::words));
-    }
-    assertTrue(handled.keySet().toString(), operations().containsAll(handled.keySet()));
-  }
-
-  @Test
-  public void everyOperationHasARuleForTheAuditLog() {
-    Set<String> undecided = new TreeSet<>(handled.keySet());
-    undecided.removeIf(AuditRule::isDecided);
-    assertEquals("Add these operations to AuditRule", Set.of(), undecided);
-  }
-
-  @Test
-  public void everyRestCallThatChangesANoteIsOnThePageWithItsChange() {
-    Map<String, String> calls = new TreeMap<>();
-    Pattern quoted = Pattern.compile("`([A-Z]+ [^`]+)`");
-    page.lines()
-        .map(line -> line.split("\\|", -1))
-        .filter(cells -> cells.length == 5)
-        .forEach(
-            cells ->
-                quoted
-                    .matcher(cells[3])
-                    .results()
-                    .forEach(call -> calls.put(call.group(1), cells[1].trim())));
-    assertTrue(calls.size() > 20);
-    Set<String> all = new TreeSet<>(calls.keySet());
+  private static Set<String> calls() {
+    Set<String> calls = new TreeSet<>(FURTHER_CALLS);
     for (Method method : NotebookRestApi.class.getMethods()) {
       for (Annotation annotation : method.getAnnotations()) {
         HttpMethod verb = annotation.annotationType().getAnnotation(HttpMethod.class);
         javax.ws.rs.Path path = method.getAnnotation(javax.ws.rs.Path.class);
         if (verb != null) {
-          all.add(
+          calls.add(
               (verb.value() + " notebook" + (path == null ? "" : "/" + path.value()))
                   .replace("{noteId}", "N")
                   .replace("{paragraphId}", "P")
@@ -115,21 +93,23 @@ public class OperationsPageTest {
         }
       }
     }
-    assertTrue(all.contains("PUT notebook/N/permissions"));
-    for (String call : all) {
-      String[] parts = call.split(" ", 2);
-      Change change =
-          NoteRequests.addsNote(parts[0], parts[1])
-              ? Change.NEW_NOTE
-              : NoteRequests.change(parts[0], parts[1]);
-      assertEquals(call, calls.getOrDefault(call, ""), words(change));
-    }
+    assertTrue(calls.contains("PUT notebook/N/permissions"));
+    return calls;
   }
 
-  private static String words(Change change) {
-    return change == Change.NOTHING
-        ? ""
-        : change.name().toLowerCase(Locale.ROOT).replace('_', ' ').replace("results", "run");
+  @Test
+  public void browsersMaySendAllOperationsExceptThoseOfServers() {
+    Set<String> refused = operations();
+    refused.removeIf(name -> Operation.of(name).isPresent());
+    assertEquals("Add new operations to Operation or TO_BROWSERS", TO_BROWSERS, refused);
+  }
+
+  @Test
+  public void everyOperationHasARuleForTheAuditLog() {
+    Set<String> undecided = operations();
+    undecided.removeAll(TO_BROWSERS);
+    undecided.removeIf(AuditRule::isDecided);
+    assertEquals("Add these operations to AuditRule", Set.of(), undecided);
   }
 
   @Test
@@ -139,17 +119,48 @@ public class OperationsPageTest {
     assertEquals(Optional.empty(), Operation.of(""));
   }
 
-  private static String words(Operation operation) {
-    String note = operation.routing().name().toLowerCase(Locale.ROOT);
-    return String.join(
-                " ",
-                operation.routing() == Routing.FOLDER || operation.routing() == Routing.NONE
-                    ? "own server"
-                    : "owner",
-                operation.routing() == Routing.NONE ? "" : note.replace("note_id", "noteId"),
-                operation.right().map(Right::verb).orElse(""))
-            .trim()
-        + ", changes "
-        + words(operation.change());
+  @Test
+  public void thePageIsUpToDate() throws IOException {
+    StringBuilder page = new StringBuilder("\n## Websocket operations\n\n");
+    page.append("| operation | handled by | note | right | changes |\n|---|---|---|---|---|\n");
+    operations().forEach(name -> Operation.of(name).ifPresent(it -> page.append(row(it))));
+    page.append("\n## REST calls\n\n| call, below `/api` | right | changes |\n|---|---|---|\n");
+    calls().forEach(call -> page.append(row(call)));
+    TestFiles.assertGenerated(
+        "docs/reference/operations.md", "<!-- The rest is generated. -->\n", page);
+  }
+
+  private static String row(Operation operation) {
+    Routing routing = operation.routing();
+    return line(
+        operation.name(),
+        routing == Routing.FOLDER || routing == Routing.NONE ? "own server" : "owner",
+        routing == Routing.NONE
+            ? ""
+            : routing.name().toLowerCase(Locale.ROOT).replace("note_id", "noteId"),
+        operation.right().map(Right::verb).orElse(""),
+        words(operation.change()));
+  }
+
+  private static String row(String call) {
+    String method = call.substring(0, call.indexOf(' '));
+    String path = call.substring(call.indexOf(' ') + 1);
+    return line(
+        "`" + call + "`",
+        NoteRequests.possible(path) ? NoteRequests.right(method, path).verb() : "",
+        words(
+            NoteRequests.addsNote(method, path)
+                ? Change.NEW_NOTE
+                : NoteRequests.change(method, path)));
+  }
+
+  private static String words(Change change) {
+    return change == Change.NOTHING
+        ? ""
+        : change.name().toLowerCase(Locale.ROOT).replace('_', ' ').replace("results", "run");
+  }
+
+  private static String line(String... cells) {
+    return "| " + String.join(" | ", cells) + " |\n";
   }
 }

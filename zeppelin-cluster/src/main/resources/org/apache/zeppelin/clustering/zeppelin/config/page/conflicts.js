@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps a paragraph that has two versions of a line from running before a person has looked at it. */
+/* Keeps a paragraph that has two versions of a line from running before a person has looked at it.
+ *
+ * The paragraph's setting clusterConflict has the digests of the two lines where the versions meet. No server runs it
+ * until one of them is deleted or rewritten. A page runs it after its user has closed the notice. */
 
 import {digest, filledLines} from './text.js';
 

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The editors of both web interfaces, which are Monaco and Ace. Only they have
- * the text that the page has not sent yet. */
+ * the text that the page has not sent yet.
+ *
+ * The text of others is written as small edits, which keep the cursor. Editors unify mixed line endings, and Zeppelin
+ * would save that as an edit, even for a reader. So line endings are converted before an editor gets the text. */
 
 import {WHOLE_NOTE, isValueOf, withForm} from './fields.js';
 import {follow} from './note.js';

@@ -1,6 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Delivers each message of a page once, across connections and owners. Has no clock, socket or DOM.
- * docs/design/pages.md describes the protocol. */
+ * docs/design/notes.md describes the protocol.
+ *
+ * A view, such as GET_NOTE, is repeated only if it is the last one. A read is repeated if it has no receipt, and a
+ * change unless the saved note has its number. A command is sent only after a PING has been answered, and never
+ * repeated. If its receipt is lost, or 16 other pages have changed the note since, the user must check the result.
+ *
+ * Changes leave in their order, so they wait behind a code completion, and another note opens only when they are
+ * saved. */
 
 import {Edits} from './edits.js';
 import {equal, fillIn, longTexts} from './note.js';

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A copy of the note that the page shows, and the messages that turn it into another version. */
+/* A copy of the note that the page shows, and the messages that turn it into another version.
+ *
+ * Zeppelin's page replaces all editors when it gets a whole note, so it gets only the differences. Only new
+ * permissions and the trash need the note to be drawn anew. */
 
 import {digest} from './text.js';
 

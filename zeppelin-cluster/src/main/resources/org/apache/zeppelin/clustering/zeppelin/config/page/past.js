@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Keeps an earlier version of a note apart from the present one: the page sends no change while it has a version, and
- * gets nothing of the present note. Has no clock, socket or DOM. */
+ * gets nothing of the present note. Has no clock, socket or DOM.
+ *
+ * Zeppelin's controls stay active in a version, and the server would apply their messages to the present note. Pages
+ * with zeppelin.cluster.page.failover=false lack this filter. */
 
 import {forEditors} from './text.js';
 

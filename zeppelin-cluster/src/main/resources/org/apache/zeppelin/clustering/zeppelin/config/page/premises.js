@@ -1,5 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a request relies on, and whether that still holds when its turn comes. Has no clock, socket or DOM. */
+/* What a request relies on, and whether that still holds when its turn comes. Has no clock, socket or DOM.
+ *
+ * A run relies on its code, its form values, the enabled paragraphs and the runs before it. An insertion, copy or
+ * move relies on the ids of its neighbours, a removal on the paragraph's content, and a cancel on the last result.
+ *
+ * The page shows no effect of a request that waits. So a second start of the same code is dropped, and a cancel
+ * withdraws a waiting run. z.angular reads the present value, so after an outage the page refuses a variable that
+ * would overtake a run. */
 
 import {WHOLE_NOTE, carried, contents, fieldsOf, joinFields} from './fields.js';
 import {equal} from './note.js';

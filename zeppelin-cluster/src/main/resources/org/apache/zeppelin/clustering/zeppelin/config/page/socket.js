@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Gives Zeppelin's page a websocket that stays open while servers come and go. */
+/* Gives Zeppelin's page a websocket that stays open while servers come and go.
+ *
+ * The script steps aside after an error of its own, and if it reaches only servers that do not support it. It then
+ * shows its unsaved texts, asks the user to reload the page, and passes all further messages unchanged. */
 
 import {Banner} from './banner.js';
 import {Editors, keepingTextBoxes, keepingTitle} from './editors.js';
