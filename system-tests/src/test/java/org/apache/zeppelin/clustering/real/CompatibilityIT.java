@@ -114,4 +114,9 @@ public class CompatibilityIT {
   public void programsOfRelease050() throws Exception {
     compareWith("06525fef");
   }
+
+  @Test
+  public void programsOfRelease060() throws Exception {
+    compareWith("978d03066");
+  }
 }

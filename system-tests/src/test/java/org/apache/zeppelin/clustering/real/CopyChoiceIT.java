@@ -8,7 +8,6 @@ import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -129,10 +128,8 @@ public class CopyChoiceIT {
   }
 
   @Test
-  public void sharedStorageOfTheLastReleaseBecomesTheCopy() throws Exception {
-    List<String> released = new ArrayList<>(Released.lastOn(2));
-    released.addAll(List.of("--set", Released.SHARED_STORAGE));
-    try (RealCluster cluster = up(2, released.toArray(new String[0]))) {
+  public void sharedStorageBecomesTheCopy() throws Exception {
+    try (RealCluster cluster = up(2, Released.sharingOn(2).toArray(new String[0]))) {
       String id = cluster.note(2, "shared", "%md at once");
       assertTrue(hdfs.read(hdfs.fileOf(id)).contains("%md at once"));
       assertTrue(cluster.get(1, "/notebook/" + id).toString().contains("%md at once"));

@@ -151,7 +151,7 @@ public class DrillIT {
     addMachines();
     usePlainZeppelin();
     Path jar = Path.of(FIRST.isEmpty() ? Released.jar(Released.LAST) : FIRST);
-    Files.copy(jar, site.shared("zeppelin-cluster-0.5.0.jar"));
+    Files.copy(jar, site.shared("zeppelin-cluster-0.6.0.jar"));
     site.onEach(
         Site.SERVERS,
         host -> {

@@ -22,13 +22,16 @@ final class Released {
           "69ab17c2",
           "a36a02f4",
           "c1dc1a7f",
-          "06525fef");
+          "06525fef",
+          "978d03066");
 
   /** The only one whose servers work together with those of this build. */
   static final String LAST = COMMITS.get(COMMITS.size() - 1);
 
-  /** Servers of these commits then share the directory of notes. */
+  /** Servers of the commits up to {@link #LAST_SHARED} then share the directory of notes. */
   static final String SHARED_STORAGE = "zeppelin.cluster.notes.storage=shared";
+
+  private static final String LAST_SHARED = "06525fef";
 
   /** Changes such a cluster at its first start with this build. */
   static final String OWN_STORAGE = "zeppelin.cluster.notes.storage=own";
@@ -54,7 +57,17 @@ final class Released {
 
   /** The options of {@code cluster.sh up} that give the servers the jar of {@link #LAST}. */
   static List<String> lastOn(int servers) throws IOException, InterruptedException {
-    String jar = jar(LAST);
+    return on(servers, jar(LAST));
+  }
+
+  /** The options that give the servers a shared storage, and the last jar that supports it. */
+  static List<String> sharingOn(int servers) throws IOException, InterruptedException {
+    List<String> options = on(servers, jar(LAST_SHARED));
+    options.addAll(List.of("--set", SHARED_STORAGE));
+    return options;
+  }
+
+  private static List<String> on(int servers, String jar) {
     List<String> options = new ArrayList<>();
     for (int server = 1; server <= servers; server++) {
       options.addAll(List.of("--module", server + ":" + jar));

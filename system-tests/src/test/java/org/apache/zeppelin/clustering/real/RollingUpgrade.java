@@ -71,7 +71,7 @@ final class RollingUpgrade {
     ann.await(
         "the present format",
         () -> MetadataServer.storedFormat(dir.resolve("n1/raft")).orElseThrow(),
-        format -> format >= Format.UNDERSTOOD - 1);
+        format -> format == Format.UNDERSTOOD);
   }
 
   /** A step before the stop of a server. Its processes keep running. */

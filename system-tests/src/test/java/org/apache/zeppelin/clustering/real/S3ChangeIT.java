@@ -18,7 +18,7 @@ import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-/** Upgrades a cluster of the last release whose servers share a real S3 server. */
+/** Upgrades a cluster of release 0.5.0 whose servers share a real S3 server. */
 @SuppressWarnings("try") // A rule of the relay applies while it is open.
 public class S3ChangeIT {
 
@@ -40,10 +40,7 @@ public class S3ChangeIT {
     Logins.writeShared(dir.resolve("shiro.ini"));
     // Only the owner can read a temporary file.
     login = Files.writeString(Files.createTempFile(dir, "login", ""), "ann:spring");
-    List<String> released = new ArrayList<>(List.of("--set", Released.SHARED_STORAGE));
-    for (int server = 1; server <= SERVERS; server++) {
-      released.addAll(List.of("--module", server + ":" + Released.jar(Released.LAST)));
-    }
+    List<String> released = Released.sharingOn(SERVERS);
     cluster =
         Launcher.with(Unusual.FIXED_OWNERS, Unusual.NO_WARMING, Unusual.LONG_ELECTIONS)
             .up(dir, SERVERS, s3.options(options(released.toArray(new String[0]))));

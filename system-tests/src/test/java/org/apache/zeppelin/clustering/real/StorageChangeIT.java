@@ -20,7 +20,7 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Upgrades clusters of the last release that share a directory, and imports a large note. {@link
+ * Upgrades clusters of release 0.5.0 that share a directory, and imports a large note. {@link
  * S3ChangeIT} has the change with S3.
  */
 @SuppressWarnings("try") // The servers start again after close().
@@ -179,11 +179,11 @@ public class StorageChangeIT {
     return all.toArray(new String[0]);
   }
 
-  /** These options for one server of the last release, with a shared storage. */
+  /** These options for one server of release 0.5.0, with a shared storage. */
   static String[] released(List<String> options) throws IOException, InterruptedException {
     List<String> all = new ArrayList<>(options);
-    all.addAll(Released.lastOn(1));
-    return with(all, Released.SHARED_STORAGE);
+    all.addAll(Released.sharingOn(1));
+    return with(all);
   }
 
   /** Returns the log of a start that fails. */
