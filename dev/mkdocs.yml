@@ -41,7 +41,6 @@ not_in_nav: |
   /docs/design/
   /docs/reference/
   /patches/
-  /system-tests/
 
 nav:
   - Overview: README.md
@@ -98,5 +97,4 @@ nav:
       - docs/architecture.md
       - CONTRIBUTING.md
       - docs/testing.md
-      - docs/trials.md
       - SECURITY.md

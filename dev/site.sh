@@ -40,7 +40,7 @@ cd "$root"
 sources=target/site-sources
 rm -rf -- "$sources"
 mkdir -p -- "$sources"
-cp -R --parents -- ./*.md LICENSE NOTICE conf docs patches/README.md system-tests/README.md "$sources"
+cp -R --parents -- ./*.md LICENSE NOTICE conf docs patches/README.md "$sources"
 
 NO_MKDOCS_2_WARNING=1 mkdocs build --strict --config-file dev/mkdocs.yml ||
   fail "the site has errors: correct what the warnings above name"

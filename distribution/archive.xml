@@ -67,7 +67,6 @@
         <include>conf/**</include>
         <include>docs/**</include>
         <include>patches/README.md</include>
-        <include>system-tests/README.md</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

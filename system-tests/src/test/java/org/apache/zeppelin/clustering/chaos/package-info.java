@@ -53,5 +53,17 @@
  * <p>{@code Machine} differs from a real suspension in two ways. Native waits ({@code
  * Thread.sleep}, {@code Object.wait}) use the clock of the host and end early; those of {@code
  * java.util.concurrent} do not. The clocks of interpreter processes continue.
+ *
+ * <h2>Adding a fault or a check</h2>
+ *
+ * <p>For a fault, add a constant to {@code Fault.Kind}, and its action to {@code Nemesis}. {@code
+ * Schedule} may need limits for its length and its targets. If it damages a disk, add it to {@code
+ * Fault.Kind.losesData}. If it may end a process, add it to {@code GraceTime.explains}. New kinds
+ * change the schedules of existing seeds.
+ *
+ * <p>For a check, start its client in {@code Trial}, and report to {@code Findings.violation}. Then
+ * disable the guarded code once, to see that the check finds it. Some defects need certain faults:
+ * a late write needs PAUSE, a repeated event RESET, a wrong claim KILL_UNSEEN, and a wrong lease
+ * SUSPEND.
  */
 package org.apache.zeppelin.clustering.chaos;

@@ -15,6 +15,8 @@ import java.util.stream.Collectors;
  * Collects the measurements of a benchmark, prints their medians and compares them with goals. Most
  * values have a baseline that was measured in the same minute, such as the same action on a plain
  * Zeppelin. For a goal with a ratio, the median of the ratios counts.
+ *
+ * <p>To add a benchmark, add a case to {@code bench.Main} and its name to {@code dev/bench.sh}.
  */
 public final class Report {
 

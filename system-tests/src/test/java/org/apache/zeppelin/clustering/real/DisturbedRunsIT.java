@@ -45,6 +45,8 @@ import org.junit.rules.TemporaryFolder;
  * differences.
  *
  * <p>A second test lets {@link Pipelines} meet the same faults, and needs no engines.
+ *
+ * <p>{@code -Dtrial.calls=300} makes the trial of Zeppelin's client longer.
  */
 public class DisturbedRunsIT {
   private static final int SERVERS = 3;

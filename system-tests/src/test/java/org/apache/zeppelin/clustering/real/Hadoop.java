@@ -18,7 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.client.Caller;
 
-/** The machine of {@code dev/cluster.sh up --hadoop}: its disk, and the REST API of its YARN. */
+/**
+ * The machine of {@code dev/cluster.sh up --hadoop}: its disk, and the REST API of its YARN.
+ *
+ * <p>All services share one JVM and one node, and containers run as one user. Failover of the
+ * ResourceManager, SPNEGO and the renewal of tokens are not tested. YARN's pages are at port 8088
+ * of {@code 198.18.S.100}, and its logs in {@code DIR/hadoop/logs}. Kerberos needs Debian's {@code
+ * krb5-user}, {@code krb5-kdc} and {@code krb5-admin-server}.
+ */
 final class Hadoop {
 
   private static final int MACHINE = 100;

@@ -10,7 +10,12 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 
-/** Starts the real servers of tests, chaos, the comparison and benchmarks. Immutable. */
+/**
+ * Starts the real servers of tests, chaos, the comparison and benchmarks. Immutable.
+ *
+ * <p>With logins, machines with an odd number confine processes with bubblewrap, and the others
+ * with Landlock.
+ */
 public final class Launcher {
 
   /** For servers with the defaults of the module. */

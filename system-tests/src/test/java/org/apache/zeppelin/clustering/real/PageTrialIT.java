@@ -24,6 +24,14 @@ import org.junit.rules.TemporaryFolder;
 /**
  * Two people and a REST client use the web interfaces of a release, on a cluster and on a plain
  * server. {@code src/test/js/main.mjs} controls the browsers, and describes {@code -Dtrial.pages}.
+ *
+ * <p>All words of that property play at once. On two cores, add {@code -Dtest.limit.seconds=1800},
+ * and set {@code PATIENCE_SECONDS=60} in the environment.
+ *
+ * <p>The trial avoids these defects of a plain Zeppelin. Two open pages double a text from REST.
+ * The classic interface drops some messages of other pages. A rename, or an insertion or removal by
+ * REST, clears the undo history. In personalised mode, these also show the shared note, and a title
+ * takes back what the other person has typed.
  */
 public class PageTrialIT {
   private static final String LANES =

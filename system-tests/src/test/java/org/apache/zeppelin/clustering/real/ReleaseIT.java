@@ -26,7 +26,12 @@ import org.junit.runners.Parameterized;
 /**
  * Runs the same short suite on unpacked releases of Zeppelin, unmodified or built with {@code
  * -Pcluster}. Each runs on three machines as a package does: its home belongs to root, and its data
- * are in /var/lib. docs/trials.md has the command and its properties.
+ * are in /var/lib. CONTRIBUTING.md has the command.
+ *
+ * <p>{@code -Dcluster.java} names the JDK of the servers, {@code -Dcluster.interpreter.java} that
+ * of the Python interpreter, and {@code -Dcluster.python} the program {@code python}. The machines
+ * see only paths below {@code /usr}. Zeppelin 0.10.0 needs Python 3.7 or older, and 0.10.1 needs
+ * 3.9 or older.
  */
 @RunWith(Parameterized.class)
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)

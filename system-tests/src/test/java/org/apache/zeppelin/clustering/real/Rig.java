@@ -16,6 +16,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * A real Docker or Kubernetes of {@code dev/rig.sh}, with the substitute for Zeppelin's image and
  * the unpacked archive of the module. Scripts run in that archive. {@link #close} removes all.
+ *
+ * <p>Without cgroup v1, {@code RIG_DOCKER_SOCKET=/var/run/docker.sock} in the environment selects a
+ * Docker that already runs. {@code DockerIT} then needs the ports 8081 to 8083. The output of all
+ * pods, also of deleted ones, is in {@code DIR/log/kept}.
  */
 final class Rig implements AutoCloseable {
 

@@ -34,6 +34,10 @@ import org.junit.rules.TemporaryFolder;
  * Users start, queue, call, edit and cancel paragraphs while servers fail. {@link EffectRules}
  * judges by what the paragraphs have written. The seed repeats actions and faults, but not their
  * timing.
+ *
+ * <p>A further user action goes into {@code TrialUser.Habit}, a fault into {@code
+ * EffectCluster.Fault}, and a fixed case into {@code StartedCodeIT}. The journal is kept with the
+ * logs of server 1.
  */
 public class RunTrialIT {
   private static final long SEED = Long.getLong("trial.seed", 1);

@@ -12,6 +12,10 @@ import java.util.SplittableRandom;
  *
  * <p>It avoids operations with an intended difference: a user changes the path only of an own note,
  * and restores no revision of a former path.
+ *
+ * <p>The sequences use the sample interpreter, without permissions, personalised mode and the job
+ * manager. No schedule fires. To add an {@code Operation}, choose it here, and execute it in {@code
+ * Player}.
  */
 final class Sequence {
 

@@ -30,7 +30,9 @@ import org.junit.experimental.categories.Category;
 
 /**
  * Tests the start, the use and the stop of interpreter processes. Several tests guard against
- * defects of Zeppelin's own cluster mode, which CONTRIBUTING.md lists.
+ * defects of Zeppelin's own cluster mode: two servers start the same process, the first paragraph
+ * waits for minutes or leaves an orphan, a stop on another server has no effect, the error of a
+ * start is lost, and an interpreter is created twice.
  */
 @Category(Slow.class)
 public class InterpreterClusterTest extends ProcessServers {

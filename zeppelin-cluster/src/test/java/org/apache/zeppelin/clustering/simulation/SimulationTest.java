@@ -16,7 +16,14 @@ import org.apache.zeppelin.clustering.simulation.Simulation.Outcome;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
-/** Runs the simulator. {@code docs/trials.md} describes its system properties. */
+/**
+ * Runs the simulator. System properties control it.
+ *
+ * <p>{@code simulation.seed} is the first of consecutive seeds. {@code simulation.steps} is the
+ * number of steps for each test; each seed has 50,000, and 0 runs one seed. {@code
+ * simulation.log=true} prints what happens. {@code simulation.without=TreeIndex.noteAt} disables a
+ * method, to see whether the simulator finds the defect.
+ */
 public class SimulationTest {
 
   private static final long SEED = Long.getLong("simulation.seed", 1);

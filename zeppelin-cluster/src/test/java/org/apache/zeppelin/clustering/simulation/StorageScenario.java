@@ -17,6 +17,9 @@ import org.apache.zeppelin.clustering.simulation.schedule.Trace;
  * Runs three servers with own storage, whose users edit, revise and run the same notes during
  * faults. Afterwards, each disk must have exactly what is needed. The argument is the number of
  * steps with faults.
+ *
+ * <p>It has no removed notes, imports, damaged files, faults of the log or changes of the replicas.
+ * Its pages start no runs.
  */
 public final class StorageScenario implements LongConsumer {
 
