@@ -18,6 +18,10 @@ import org.apache.zeppelin.clustering.real.Bench;
  * Measures a cluster of 53 servers on one machine. Metadata, sessions and heartbeats are real, but
  * there is no Zeppelin and no interpreter process. The three voters have their own JVMs, and one of
  * them leads. The other servers share one JVM.
+ *
+ * <p>Servers with too little processor time fall behind in a burst of writes, and lose their
+ * sessions. Seven such voters can also fail to keep a leader. So only three vote, and entries are
+ * added in steps.
  */
 final class ScaleBench extends Bench {
 

@@ -12,6 +12,10 @@ import org.apache.zeppelin.clustering.words.Words;
 /**
  * Decides which texts a heap can load, and lets a load wait until there is room for it. Large loads
  * must not be nested. Thread-safe.
+ *
+ * <p>One long result can need four times its length, so loads overlap only with that much room.
+ * Other requests can still exhaust the heap, as in Zeppelin, if several read a note near the limit
+ * at once.
  */
 public final class HeapRoom {
 

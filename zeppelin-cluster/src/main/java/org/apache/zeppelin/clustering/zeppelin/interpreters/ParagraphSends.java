@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
  * <p>A run has an id. Its process accepts each id once, and finds the job by it ({@link
  * ReceivedParagraphs}). Without an id, a process knows only the paragraph's latest job, which may
  * be of an earlier run.
+ *
+ * <p>Zeppelin itself sends a paragraph up to three times after a broken connection. Connections
+ * that its own launcher opens have neither keep-alive nor a timeout.
  */
 @TouchesZeppelin("run a paragraph once if the connection to its process breaks")
 public final class ParagraphSends {

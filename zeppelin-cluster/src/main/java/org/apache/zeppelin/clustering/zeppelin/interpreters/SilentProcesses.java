@@ -22,6 +22,9 @@ import org.apache.zeppelin.clustering.words.Words;
 /**
  * Lets a run wait while its process does not answer, and shows the reason in its paragraph. Any
  * other call fails at once, because it would hold up the edits of a browser. Thread-safe.
+ *
+ * <p>The new web interface shows no output of a running paragraph, so pages first receive a PENDING
+ * copy with the notice.
  */
 @TouchesZeppelin("let a paragraph wait for a silent machine")
 public final class SilentProcesses implements ProcessUse.Patience {
