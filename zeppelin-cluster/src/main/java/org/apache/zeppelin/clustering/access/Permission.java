@@ -54,6 +54,15 @@ public final class Permission {
     return new Permission(names, false);
   }
 
+/** Returns the permissions that admit only this user. */
+public static Permission privateTo(String user) {
+  Permission permission = PUBLIC;
+  for (Kind kind : Kind.values()) {
+    permission = permission.with(kind, Set.of(user.isBlank() ? "anonymous" : user));
+  }
+  return permission;
+}
+
   public static Permission of(PermissionEntry entry) {
     return new Permission(
         Map.of(
@@ -97,6 +106,11 @@ public final class Permission {
         || (!before.isEmpty() && (after.isEmpty() || !before.containsAll(after)));
   }
 
+/** True if everybody can read the note. Each right includes that to read. */
+boolean isOpenToAll() {
+  return names.values().stream().anyMatch(Set::isEmpty);
+}
+
   /** True if the note loses its last owner. */
   public boolean disowns(Permission former) {
     return names(Kind.OWNERS).isEmpty() && !former.names(Kind.OWNERS).isEmpty();
@@ -107,7 +121,8 @@ public final class Permission {
     return known;
   }
 
-  PermissionEntry entry() {
+  /** The form in the metadata. */
+ public PermissionEntry entry() {
     return new PermissionEntry(
         sorted(Kind.OWNERS), sorted(Kind.READERS), sorted(Kind.WRITERS), sorted(Kind.RUNNERS));
   }

@@ -98,7 +98,7 @@ public final class PermissionFollower implements AutoCloseable {
         noteId,
         view.row(Schema.PERMISSIONS, noteId)
             .map(e -> Permission.of(e.value()))
-            .or(() -> Optional.of(ReturnedNotes.LOCKED).filter(any -> !isGone(view, noteId))));
+            .or(() -> Optional.of(FirstPermissions.LOCKED).filter(any -> !isGone(view, noteId))));
     if (!isShownWithPath(noteId)) {
       lists.wakeAfter(SHOW_MILLIS);
     }
@@ -112,12 +112,12 @@ public final class PermissionFollower implements AutoCloseable {
     return !view.has(Schema.COPY_REMOVED, noteId);
   }
 
-  /** A new note gets its path after its permissions, and each change of a path sends the lists. */
+  /** A new note gets its path with its permissions, and each change of a path sends the lists. */
   private boolean isShownWithPath(String noteId) {
     MetadataView view = metadata.local();
     long permitted = view.version(Schema.PERMISSIONS, noteId);
     return view.row(Schema.DRAFTS, noteId).isPresent()
-        || (permitted > 0 && view.version(Schema.PATHS, noteId) > permitted);
+        || (permitted > 0 && view.version(Schema.PATHS, noteId) >= permitted);
   }
 
   private void saveOwnFile() throws IOException {

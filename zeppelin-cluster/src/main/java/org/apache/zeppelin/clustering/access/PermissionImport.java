@@ -83,7 +83,7 @@ public final class PermissionImport {
   public void runFirst(
       MetadataView listed,
       Iterable<String> noteIds,
-      ReturnedNotes returned,
+      FirstPermissions returned,
       FormerPermissions file,
       Permission others,
       boolean sharedWithLogins)
@@ -155,7 +155,7 @@ public final class PermissionImport {
         Optional<Row<PermissionEntry>> entry = view.row(Schema.PERMISSIONS, noteId);
         Permission lock = Permission.of(entry.orElseThrow().value());
         supplied
-            .apply(ReturnedNotes.unlockedBy(noteId, lock))
+            .apply(FirstPermissions.unlockedBy(noteId, lock))
             .map(p -> AccessCommands.permission(servers.requireSession(), noteId, entry, p))
             .ifPresent(changes::add);
       }

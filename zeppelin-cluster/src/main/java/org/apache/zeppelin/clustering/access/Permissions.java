@@ -189,7 +189,7 @@ public final class Permissions {
 
   /**
    * As {@link #ofNew}, for a note that can still have permissions from an unfinished import. These
-   * are replaced, unless they are the planned ones: see {@link ReturnedNotes#afterCrash}.
+   * are replaced, unless they are the planned ones: see {@link FirstPermissions#afterCrash}.
    *
    * @param first the planned ones, with the names as this cluster spells them
    */
@@ -200,14 +200,7 @@ public final class Permissions {
     return AccessCommands.permission(session, noteId, left, same ? planned : first);
   }
 
-  /**
-   * Sets the permissions of a note that this server has just created, before other servers see it.
-   *
-   * @throws IOException if they were not set; the message is for the user
-   */
-  public void first(String noteId, Permission permission) throws IOException {
-    write(noteId, present -> permission);
-  }
+
 
   /**
    * Changes the permissions of a note in one step.

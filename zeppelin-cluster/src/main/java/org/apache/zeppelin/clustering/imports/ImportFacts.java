@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.access.Permission;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 
 /** Everything about one file and the cluster that a {@link NotePlan} depends on. Only reads. */
 public interface ImportFacts {
@@ -23,7 +23,7 @@ public interface ImportFacts {
   /** True if that was this cluster, in a state that it has passed. */
   boolean hasOwnStamp();
 
-  ReturnedNotes returned();
+  FirstPermissions returned();
 
   /** What the conversion of the file could not keep, as sentences. */
   List<String> warningsOfFile();

@@ -4,7 +4,7 @@ package org.apache.zeppelin.clustering.imports;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.access.Permission;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.imports.NoteOrigin.FileFormat;
 
 /** What an administrator asks for one file. Immutable. */
@@ -39,7 +39,7 @@ public final class ImportRequest {
   public final String formerId;
 
   /**
-   * For a note that is added; empty for the default of its source. {@link ReturnedNotes#LOCKED} for
+   * For a note that is added; empty for the default of its source. {@link FirstPermissions#LOCKED} for
    * a file of a downloaded copy.
    */
   public final Optional<Permission> permission;
@@ -67,12 +67,5 @@ public final class ImportRequest {
     this.user = user;
   }
 
-  /** Returns the permissions that admit only this user. */
-  public static Permission privateTo(String user) {
-    Permission permission = Permission.PUBLIC;
-    for (Permission.Kind kind : Permission.Kind.values()) {
-      permission = permission.with(kind, Set.of(user.isBlank() ? "anonymous" : user));
-    }
-    return permission;
-  }
+
 }

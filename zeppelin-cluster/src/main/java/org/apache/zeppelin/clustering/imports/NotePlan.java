@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.imports.ImportRequest.Source;
 import org.apache.zeppelin.clustering.imports.NoteOrigin.FileFormat;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
@@ -123,7 +123,7 @@ public final class NotePlan {
    */
   private static boolean isDraft(String noteId, ImportRequest request, ImportFacts facts)
       throws IOException {
-    Permission own = ImportRequest.privateTo(request.user);
+    Permission own = Permission.privateTo(request.user);
     return facts.permissionOf(noteId).equals(Optional.of(own))
         && !request.permission.orElseGet(facts::defaultPermission).equals(own)
         && yields(facts.originOf(noteId), request);
@@ -185,7 +185,7 @@ public final class NotePlan {
   }
 
   private Permission firstPermission(ImportRequest request, ImportFacts facts) {
-    Permission own = ImportRequest.privateTo(request.user);
+    Permission own = Permission.privateTo(request.user);
     Permission asked =
         request.source == Source.FOUND
             ? own
@@ -210,7 +210,7 @@ public final class NotePlan {
   }
 
   private static boolean isFromCopy(ImportRequest request, ImportFacts facts) {
-    return facts.hasStamp() || request.permission.equals(Optional.of(ReturnedNotes.LOCKED));
+    return facts.hasStamp() || request.permission.equals(Optional.of(FirstPermissions.LOCKED));
   }
 
   private void replace(ImportRequest request, ImportFacts facts, String presentPath)
@@ -250,7 +250,7 @@ public final class NotePlan {
     if (!sameText && isFromCopy(request, facts) && !facts.hasOwnStamp()) {
       // The other cluster can have made the note private before this text was written.
       permission = facts.returned().byImport(id, true, permission);
-      locks = permission.equals(ReturnedNotes.LOCKED);
+      locks = permission.equals(FirstPermissions.LOCKED);
     }
     if (locks) {
       parts.put("permissions", describe(permission));

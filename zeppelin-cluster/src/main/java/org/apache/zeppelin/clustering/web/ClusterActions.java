@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.access.Permission;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.imports.ImportRequest;
 import org.apache.zeppelin.clustering.imports.ImportRequest.Source;
 import org.apache.zeppelin.clustering.imports.NoteOrigin.FileFormat;
@@ -110,7 +110,7 @@ public final class ClusterActions {
         saved.map(
             each ->
                 flag(each, "locked")
-                    ? ReturnedNotes.LOCKED
+                    ? FirstPermissions.LOCKED
                     : permission(each.object("permissions"), user));
     Source source = Source.DEPLOYED;
     if (found.isPresent()) {
@@ -206,7 +206,7 @@ public final class ClusterActions {
         saved.filter(
             lists -> lists.names("owners").stream().noneMatch(name -> name.startsWith("nobody: ")));
     if (known.isEmpty()) {
-      return ImportRequest.privateTo(user);
+      return Permission.privateTo(user);
     }
     Permission permission = Permission.PUBLIC;
     for (Permission.Kind kind : Permission.Kind.values()) {

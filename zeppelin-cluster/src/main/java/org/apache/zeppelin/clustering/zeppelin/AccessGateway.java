@@ -85,13 +85,10 @@ final class AccessGateway implements ClusterAccess {
   }
 
   @Override
-  public boolean permissionsOfNew(String noteId, AuthenticationInfo user) throws IOException {
-    if (permissions.following()) {
-      return false;
-    }
-    member().access().gateway().first(noteId, user);
-    return true;
-  }
+  public boolean permissionsOfNew(String noteId, AuthenticationInfo user) {
+  // The note has them since it was added.
+  return !permissions.following();
+}
 
   @Override
   public boolean permit(String method, String noteId, Set<String> names) throws IOException {

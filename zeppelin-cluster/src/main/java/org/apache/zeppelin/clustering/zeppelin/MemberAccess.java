@@ -15,7 +15,7 @@ import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.PermissionFollower;
 import org.apache.zeppelin.clustering.access.PermissionImport;
 import org.apache.zeppelin.clustering.access.Permissions;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.health.OwnFacts;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -138,7 +138,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
         services
             .servers()
             .reconciler()
-            .single("last-permissions", () -> ReturnedNotes.forgetOldest(services.metadata()));
+            .single("last-permissions", () -> FirstPermissions.forgetOldest(services.metadata()));
     this.noteList = new NoteListSender(show, services.servers().reconciler(), System::nanoTime);
   }
 
@@ -176,7 +176,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
    */
   synchronized void adoptAll(MetadataView listed, Map<String, String> paths) throws IOException {
     if (adopted) {
-      ReturnedNotes returned = new ReturnedNotes(listed, hasLogins);
+      FirstPermissions returned = new FirstPermissions(listed, hasLogins);
       permissionImport.run(listed, paths.keySet(), id -> returned.atReload(id, former(), false));
       return;
     }
@@ -200,16 +200,14 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     return last;
   }
 
-  /**
-   * Gives a file that has appeared in the remote storage permissions, as {@link #adoptAll} does.
-   */
-  void adoptNew(String noteId, boolean hadPermissions) throws IOException {
-    Proof proof =
-        Proof.fromNow(services.metadata(), services.servers()::session)
-            .orElseThrow(() -> new IOException("no majority of servers is reachable"));
-    ReturnedNotes returned = new ReturnedNotes(proof.view(), hasLogins);
-    permitNew(noteId, returned.atReload(noteId, former(), hadPermissions));
-  }
+FirstPermissions firstPermissions() {
+  return new FirstPermissions(services.metadata().local(), hasLogins);
+}
+
+/** Call this under a claim on the id of a file that has appeared in the remote storage. */
+Permission ofCopiedFile(String noteId, boolean hadPermissions) {
+  return firstPermissions().ofCopiedFile(noteId, former(), hadPermissions);
+}
 
   /** For a note of a former cluster: Zeppelin's file can be older than the note. */
   void lockUnrecorded(String noteId) throws IOException {
@@ -221,12 +219,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     }
   }
 
-  /** Does nothing if the note has permissions. */
-  void permitNew(String noteId, Permission permission) throws IOException {
-    Permission first =
-        hasLogins || !FormerPermissions.isLock(permission) ? permission : Permission.PUBLIC;
-    permissionImport.run(services.metadata().local(), List.of(noteId), id -> first);
-  }
+
 
   void savePermissions(boolean doubted) throws IOException {
     permissionFollower.flush(doubted);
@@ -272,7 +265,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     permissionImport.runFirst(
         listed,
         paths.keySet(),
-        new ReturnedNotes(listed, hasLogins),
+        new FirstPermissions(listed, hasLogins),
         file,
         others,
         hasLogins && wasShared);

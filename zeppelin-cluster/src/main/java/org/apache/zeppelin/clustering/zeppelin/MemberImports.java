@@ -4,7 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import java.util.Set;
 import org.apache.zeppelin.clustering.access.Permission;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
@@ -75,7 +75,7 @@ final class MemberImports implements FileImport.Member {
 
   @Override
   public void lock(String noteId) throws IOException {
-    access.permissions().change(noteId, any -> ReturnedNotes.LOCKED);
+    access.permissions().change(noteId, any -> FirstPermissions.LOCKED);
   }
 
   @Override

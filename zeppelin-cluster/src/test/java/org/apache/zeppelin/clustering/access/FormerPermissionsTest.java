@@ -37,8 +37,8 @@ public class FormerPermissionsTest {
     assertEquals(LOCKED, file.of("a", file.ofOthers(NOTES)));
     assertEquals(ANNS, file.of("b", file.ofOthers(NOTES)));
     assertEquals(PUBLIC, file.of("e", file.ofOthers(NOTES)));
-    Map<String, Permission> returned = Map.of("a", ReturnedNotes.LOCKED);
-    assertEquals(ReturnedNotes.LOCKED, new FormerPermissions(returned, returned).of("a", PUBLIC));
+    Map<String, Permission> returned = Map.of("a", FirstPermissions.LOCKED);
+    assertEquals(FirstPermissions.LOCKED, new FormerPermissions(returned, returned).of("a", PUBLIC));
   }
 
   @Test

@@ -80,7 +80,7 @@ public class PermissionCopiesTest extends PermissionServers {
   @Test
   public void onlyAnAdministratorUnlocksANoteThatCameBack() throws Exception {
     Map<String, Permission> locks =
-        Map.of("back", ReturnedNotes.LOCKED, "waiting", FormerPermissions.LOCKED, "own", ANNS);
+        Map.of("back", FirstPermissions.LOCKED, "waiting", FormerPermissions.LOCKED, "own", ANNS);
     importTo(0).run(nodes.get(0).metadata.local(), locks.keySet(), locks::get);
     nodes.get(0).metadata.latest();
     Permission older = readers(ANNS, "bob");
@@ -89,7 +89,7 @@ public class PermissionCopiesTest extends PermissionServers {
             locks.keySet(),
             new FormerPermissions(Maps.toMap(locks.keySet(), id -> older), Map.of()));
     assertEquals(Optional.of(older), permissions.get(0).of("waiting"));
-    assertEquals(Optional.of(ReturnedNotes.LOCKED), permissions.get(0).of("back"));
+    assertEquals(Optional.of(FirstPermissions.LOCKED), permissions.get(0).of("back"));
 
     importTo(0).unlockAll(id -> Optional.of(Permission.PUBLIC));
     assertEquals(Optional.of(Permission.PUBLIC), permissions.get(0).of("back"));

@@ -107,7 +107,7 @@ public class PermissionFollowerTest {
     String removed = Keys.COPY_REMOVED_PREFIX + "note";
     log.commit(Commands.put(removed, EntryValue.lock(new LockEntry("copy", ""))));
     follower.flush(false);
-    verify(local).follow("note", Optional.of(ReturnedNotes.LOCKED));
+    verify(local).follow("note", Optional.of(FirstPermissions.LOCKED));
     log.commit(Commands.delete(removed));
     follower.flush(false);
     verify(local).follow("note", Optional.empty());

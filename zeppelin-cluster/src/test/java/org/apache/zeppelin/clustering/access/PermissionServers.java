@@ -2,6 +2,10 @@
 package org.apache.zeppelin.clustering.access;
 
 import static org.junit.Assert.assertEquals;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -77,7 +81,8 @@ public abstract class PermissionServers {
 
   void make(int server, String noteId, Permission first) throws IOException {
     own(server, noteId);
-    permissions.get(server).first(noteId, first);
+    Result result = nodes.get(server).commit(List.of(Schema.PERMISSIONS.put(noteId, first.entry()), EntryCommands.found(noteId, 0, "/" + noteId)));
+Blocking.await(nodes.get(server).metadata.applied(result.getIndex()));
   }
 
   /** Deletes the permissions, as the removal of a note does. */

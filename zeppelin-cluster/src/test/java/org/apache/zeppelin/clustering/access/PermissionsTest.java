@@ -30,6 +30,7 @@ public class PermissionsTest extends PermissionServers {
   @Test
   public void theListenerIsCalledOnlyForRealChanges() throws Exception {
     make(0, "n", ANNS);
+    permissions.get(0).change("n", present -> readers(present, "bob"));
     assertEquals(List.of("n"), changed);
     changed.clear();
     permissions.get(0).change("n", present -> present);
@@ -124,7 +125,7 @@ public class PermissionsTest extends PermissionServers {
     nodes.get(0).commit(permissions.get(0).ofReturning(session, "n", capital, ANNS));
     assertEquals(Optional.of(capital), permissions.get(1).of("n"));
 
-    Permission locked = ReturnedNotes.LOCKED;
+    Permission locked = FirstPermissions.LOCKED;
     nodes.get(0).commit(permissions.get(0).ofReturning(session, "n", locked, locked));
     assertEquals(Optional.of(locked), permissions.get(1).of("n"));
   }

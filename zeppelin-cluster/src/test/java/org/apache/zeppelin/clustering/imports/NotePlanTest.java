@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.imports;
 
 import static org.junit.Assert.assertEquals;
+import static org.mockito.ArgumentMatchers.any;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
@@ -22,7 +23,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.imports.ImportRequest.Source;
 import org.apache.zeppelin.clustering.imports.NoteOrigin.FileFormat;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -106,7 +107,7 @@ public class NotePlanTest {
               Optional.of(permission(random)).filter(saved -> source.isBackup()),
               "ann");
       schedule = schedule(random);
-      usual = random.nextBoolean() ? Permission.PUBLIC : ImportRequest.privateTo("ann");
+      usual = random.nextBoolean() ? Permission.PUBLIC : Permission.privateTo("ann");
       innerId = random.nextBoolean() ? any(random, IDS) : "";
       text = random.nextInt(3);
       notes.forEach((key, note) -> before.put(key, note.parts()));
@@ -168,8 +169,8 @@ public class NotePlanTest {
     }
 
     @Override
-    public ReturnedNotes returned() {
-      return new ReturnedNotes(view, true);
+    public FirstPermissions returned() {
+      return new FirstPermissions(view, true);
     }
 
     @Override
@@ -244,7 +245,7 @@ public class NotePlanTest {
     for (int round = 0; round < 100; round++) {
       Trial trial = new Trial(new TreeMap<>(), random);
       trial.stamped = true;
-      assertEquals(ReturnedNotes.LOCKED, NotePlan.of(trial.request, trial).permission());
+      assertEquals(FirstPermissions.LOCKED, NotePlan.of(trial.request, trial).permission());
 
       ImportRequest mark =
           new ImportRequest(
@@ -310,7 +311,7 @@ public class NotePlanTest {
         boolean same = without.permission().equals(Permission.of(left));
         seen.add(same);
         assertEquals(
-            same ? without.permission() : ReturnedNotes.LOCKED,
+            same ? without.permission() : FirstPermissions.LOCKED,
             NotePlan.of(trial.request, trial).permission());
       }
     }
@@ -374,7 +375,7 @@ public class NotePlanTest {
   private static Permission permission(Random random) {
     return random.nextInt(4) == 0
         ? Permission.PUBLIC
-        : ImportRequest.privateTo(any(random, USERS))
+        : Permission.privateTo(any(random, USERS))
             .with(Kind.READERS, Set.of(any(random, USERS)));
   }
 
@@ -543,7 +544,7 @@ public class NotePlanTest {
           if (trial.plan.result() != NotePlan.Result.ADDED) {
             boolean draft =
                 trial.origins.get(trial.plan.id()).format.isForeign()
-                    && note.permission.equals(ImportRequest.privateTo("ann"));
+                    && note.permission.equals(Permission.privateTo("ann"));
             assertFalse(
                 draft && note.path.equals(request.path) && !note.permission.equals(trial.usual));
           } else if (trial.before.containsKey(request.formerId) && trial.plan.moves().isEmpty()) {

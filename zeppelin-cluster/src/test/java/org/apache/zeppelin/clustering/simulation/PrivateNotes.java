@@ -12,7 +12,7 @@ import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.access.LocalPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -41,7 +41,7 @@ final class PrivateNotes implements LocalPermissions {
 
   /** The command for the first permissions of a note that comes from a file. */
   static Command ofFile(MetadataView view, String noteId, boolean hadPermissions) {
-    Permission first = new ReturnedNotes(view, true).atReload(noteId, NO_FILE, hadPermissions);
+    Permission first = new FirstPermissions(view, true).atReload(noteId, NO_FILE, hadPermissions);
     return Schema.PERMISSIONS.set(noteId, 0, entry(first));
   }
 

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
 import org.apache.zeppelin.clustering.access.Permission;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Pointers;
@@ -215,7 +215,7 @@ public class NoteVersionsTest {
     note.remove();
     assertEquals(
         Set.of("ann"),
-        new ReturnedNotes(note.metadata.local(), true)
+        new FirstPermissions(note.metadata.local(), true)
             .byImport(ID, false, Permission.PUBLIC)
             .names(Permission.Kind.OWNERS));
     note.create("/file", "older");

@@ -61,6 +61,8 @@ public final class RequestContext {
   /** True once a check has found no such note. */
   private boolean missing;
 
+private boolean namesVersion;
+
   /** Null if the request names no note. */
   private Requester requester;
 
@@ -170,6 +172,15 @@ public final class RequestContext {
             .map(cause -> all.server.announce(admitted.noteId(), cause, admitted.user()));
     handling = true;
   }
+
+/** Call this if the request reads, sets or clones a revision or version. */
+public void usesVersion() {
+  namesVersion = true;
+}
+
+public boolean namesVersion() {
+  return namesVersion;
+}
 
   public void starts(Start requested) {
     start = Optional.of(requested);

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.access;
 
 import java.io.IOException;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.apache.zeppelin.clustering.access.Permissions;
 import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -98,32 +100,29 @@ public final class PermissionGateway {
         : Permission.denied("there is no such note");
   }
 
-  /** Commits the initial permissions of a note that the user has just created. */
-  public void first(String noteId, AuthenticationInfo user) throws IOException {
-    permissions.first(noteId, ofNew(user));
-  }
 
-  /** Returns the same as commands, to be committed together with the claim of a new note. */
-  public List<Command> ofNew(String session, String noteId, AuthenticationInfo user) {
-    return permissions.ofNew(session, noteId, ofNew(user));
-  }
 
-  /** Returns the permissions of a note that the user creates. */
-  public Permission ofNew(AuthenticationInfo user) {
-    Permission permission = Permission.PUBLIC;
-    if (!AuthenticationInfo.isAnonymous(user)) {
-      Set<String> owner = names(Set.of(user.getUser()));
-      permission = permission.with(Kind.OWNERS, owner);
-      if (!stricter.makesNotesPublic()) {
-        permission =
-            permission
-                .with(Kind.READERS, owner)
-                .with(Kind.WRITERS, owner)
-                .with(Kind.RUNNERS, owner);
-      }
-    }
-    return permission;
-  }
+/**
+ * Returns the commands that set the permissions of a note that the calling thread creates or clones. Commit them
+ * together with its claim.
+ */
+public List<Command> ofNew(String session, String noteId, AuthenticationInfo user) {
+  RequestContext request = member.request();
+  Permission first = request.requester()
+      .filter(cloner -> cloner.change() == Change.NEW_NOTE && !configuration.getShiroPath().isBlank())
+      .map(cloner -> FirstPermissions.ofClone(of(cloner.noteId()), request.namesVersion(), creator(user), stricter.makesNotesPublic()))
+      .orElseGet(() -> ofNew(user));
+  return permissions.ofNew(session, noteId, first);
+}
+
+/** Returns the permissions of a note that the user creates. */
+public Permission ofNew(AuthenticationInfo user) {
+  return FirstPermissions.ofCreator(creator(user), stricter.makesNotesPublic());
+}
+
+private Optional<String> creator(AuthenticationInfo user) {
+  return AuthenticationInfo.isAnonymous(user) ? Optional.empty() : names(Set.of(user.getUser())).stream().findAny();
+}
 
   /** Returns the commands that give an added note the permissions that its plan names. */
   public List<Command> ofRestored(String session, String noteId, Permission saved) {

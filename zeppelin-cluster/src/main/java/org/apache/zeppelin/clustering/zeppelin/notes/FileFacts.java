@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.access.Permission;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.imports.ImportFacts;
@@ -129,8 +129,8 @@ final class FileFacts implements ImportFacts {
   }
 
   @Override
-  public ReturnedNotes returned() {
-    return new ReturnedNotes(view, !configuration.getShiroPath().isBlank());
+  public FirstPermissions returned() {
+    return new FirstPermissions(view, !configuration.getShiroPath().isBlank());
   }
 
   @Override

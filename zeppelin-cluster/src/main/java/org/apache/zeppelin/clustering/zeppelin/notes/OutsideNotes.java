@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.function.Supplier;
 
 import com.google.gson.Gson;
 import java.io.IOException;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.access.Permission;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -38,11 +39,11 @@ public final class OutsideNotes implements CopiedNotes {
   public interface Member {
     NoteClaimer claimer();
 
-    /** Commits the first permissions of a file, unless its note has some. */
-    void adopt(String noteId, boolean hadPermissions) throws IOException;
+/** See {@link FirstPermissions#ofCopiedFile}. */
+Permission ofFile(String noteId, boolean hadPermissions);
 
-    /** Commits these permissions, unless the note has some. */
-    void permit(String noteId, Permission permission) throws IOException;
+/** See {@link FirstPermissions#ofSecondText}. */
+Permission ofSecondText(String noteId, String original, boolean locked);
 
     void schedule(String noteId) throws IOException;
 
@@ -93,12 +94,12 @@ public final class OutsideNotes implements CopiedNotes {
     if (StorageChange.wasRemoved(metadata.local(), noteId)) {
       throw new IOException("the note was removed");
     }
-    member.adopt(noteId, hadPermissions);
-    add(imports.parseAsItIs(noteId, path, text));
+    add(imports.parseAsItIs(noteId, path, text), () -> member.ofFile(noteId, hadPermissions));
     member.schedule(noteId);
   }
 
-  private void add(Note note) throws IOException {
+  /** The claim proves that the permissions are decided on the present state. */
+private void add(Note note, Supplier<Permission> permission) throws IOException {
     String noteId = note.getId();
     member
         .claimer()
@@ -106,7 +107,7 @@ public final class OutsideNotes implements CopiedNotes {
             List.of(noteId),
             claimed -> {
               if (metadata.local().notes().path(noteId).isEmpty()) {
-                storage.importNote(note);
+                storage.importNote(note, permission.get());
               }
             });
     if (!metadata.latest().has(Schema.PATHS, noteId)) {
@@ -124,17 +125,7 @@ public final class OutsideNotes implements CopiedNotes {
             ? parsed.get()
             : imports.parseAsItIs(noteId, path, new Gson().toJson(damaged));
     note.getConfig().remove("cron");
-    Permission ofOriginal =
-        metadata
-            .local()
-            .value(Schema.PERMISSIONS, original)
-            .map(Permission::of)
-            .filter(any -> !locked)
-            .orElse(ReturnedNotes.lockedLike(original));
-    // The same text gets the same id, so this can be a removed note that began with it.
-    member.permit(
-        noteId, new ReturnedNotes(metadata.local(), true).ofRemoved(noteId).orElse(ofOriginal));
-    add(note);
+    add(note, () -> member.ofSecondText(noteId, original, locked));
   }
 
   @Override

@@ -2,6 +2,9 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.metadata.Schema;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -345,9 +348,15 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     importText(note.getId(), note.getPath(), Streamed.of(text(note)));
   }
 
+/** Saves a note of the copy, and adds it to the tree with its permissions, in one commit. */
+void importNote(Note note, Permission permission) throws IOException {
+  List<Command> with = List.of(Schema.PERMISSIONS.put(note.getId(), permission.entry()));
+  write(note.getId(), claim -> storage.importNote(note.getId(), claim, note.getPath(), Streamed.of(text(note)), with));
+}
+
   /** As {@link #importNote}, for a text in UTF-8 that is not parsed. */
   void importText(String noteId, String path, Streamed text) throws IOException {
-    write(noteId, claim -> storage.importNote(noteId, claim, path, text));
+    write(noteId, claim -> storage.importNote(noteId, claim, path, text, List.of()));
   }
 
   /** As {@link #importNote}, for small notes without revisions that were claimed together. */

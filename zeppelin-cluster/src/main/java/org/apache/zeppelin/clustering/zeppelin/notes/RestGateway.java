@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.gson.JsonObject;
+import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -331,6 +332,7 @@ public final class RestGateway implements ClusterRest {
       Optional<String> version = NoteRequests.version(call.method(), call.path(), call.body());
       if (version.isPresent()) {
         rights.requireVersion(noteId.get(), version.get(), requester.names());
+request.usesVersion();
       }
       request.admit(requester);
       if (awaitedRun().isPresent() && call.method().equals("GET")) {

@@ -33,7 +33,7 @@ import org.apache.log4j.Logger;
 import org.apache.log4j.SimpleLayout;
 import org.apache.log4j.WriterAppender;
 import org.apache.zeppelin.clustering.access.Permission;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.heap.Streamed;
@@ -810,8 +810,8 @@ public class RemoteCopyTest {
     assertEquals(Map.of(), server.locked);
     assertEquals(List.of(""), server.settle().keptWithPermissionsOf);
     assertFalse(files.containsRow("A"));
-    ReturnedNotes returned = new ReturnedNotes(server.metadata.local(), true);
-    assertEquals(ReturnedNotes.LOCKED, returned.byImport("A", true, Permission.PUBLIC));
+    FirstPermissions returned = new FirstPermissions(server.metadata.local(), true);
+    assertEquals(FirstPermissions.LOCKED, returned.byImport("A", true, Permission.PUBLIC));
   }
 
   /** Health gives this advice. */

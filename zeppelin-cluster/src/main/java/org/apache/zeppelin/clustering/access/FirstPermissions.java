@@ -18,15 +18,18 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
- * Decides the permissions of each note that comes from a file, whichever way the file takes into
- * the cluster. A note that has had permissions is locked, unless the cluster has a record of them:
- * those beside the file can be older than its text. Immutable.
+ * Decides the permissions of each new note, whichever way it takes into the cluster. The note of a
+ * file that has had permissions is locked, unless the cluster has a record of them: those beside
+ * the file can be older than its text. Immutable.
  *
  * <table>
  *   <caption>The ways</caption>
+ *   <tr><td>{@link #ofCreator}</td><td>a user creates a note, or imports it in Zeppelin</td></tr>
+ *   <tr><td>{@link #ofClone}</td><td>a user clones a note</td></tr>
  *   <tr><td>{@link #atImport}</td><td>the first import, also of a backup; the change to own
  *       storage</td></tr>
- *   <tr><td>{@link #atReload}</td><td>a reload; the start of a cluster with a copy</td></tr>
+ *   <tr><td>{@link #ofCopiedFile}</td><td>a reload; the start of a cluster with a copy</td></tr>
+ *   <tr><td>{@link #ofSecondText}</td><td>a note was changed here and in the copy</td></tr>
  *   <tr><td>{@link #byImport}</td><td>the command and the request {@code import}</td></tr>
  *   <tr><td>{@link #fromBackup}</td><td>{@code restore --only}; the import of a backup</td></tr>
  * </table>
@@ -35,7 +38,7 @@ import org.apache.zeppelin.clustering.migration.StorageChange;
  * none. Only the newest records stay. Once their limit is reached, a note without a record may have
  * had one, so {@code restore --only} or a reload locks it. {@code import} ignores this limit.
  */
-public final class ReturnedNotes {
+public final class FirstPermissions {
 
   /** Unlike {@link FormerPermissions#LOCKED}, no file that a server has kept replaces this. */
   public static final Permission LOCKED =
@@ -58,13 +61,32 @@ public final class ReturnedNotes {
    * @param view was read with a majority, after the file was found
    * @param hasLogins false if everybody can open all notes anyway
    */
-  public ReturnedNotes(MetadataView view, boolean hasLogins) {
+  public FirstPermissions(MetadataView view, boolean hasLogins) {
 
     this.view = view;
     this.hasLogins = hasLogins;
     this.hasForgotten =
         Suppliers.memoize(() -> view.rows(Schema.LAST_PERMISSIONS).size() >= REMEMBERED);
   }
+
+/**
+ * @param creator empty for the anonymous user
+ * @param isPublic the setting {@code zeppelin.notebook.public}
+ */
+public static Permission ofCreator(Optional<String> creator, boolean isPublic) {
+  return creator.map(user -> isPublic ? Permission.PUBLIC.with(Kind.OWNERS, Set.of(user)) : Permission.privateTo(user)).orElse(Permission.PUBLIC);
+}
+
+/**
+ * A clone has no reader that its original lacks. The other parameters are those of {@link #ofCreator}.
+ *
+ * @param ofVersion true if the text is from the past, which can have fewer readers than the note
+ */
+public static Permission ofClone(Permission original, boolean ofVersion, Optional<String> creator, boolean isPublic) {
+  return original.isOpenToAll() && !ofVersion
+      ? ofCreator(creator, isPublic)
+      : creator.map(Permission::privateTo).orElse(original);
+}
 
   /** The lock of a second text of a note. An administrator's entry for that note ends it. */
   public static Permission lockedLike(String original) {
@@ -104,6 +126,35 @@ public final class ReturnedNotes {
         hadPermissions || file.names(noteId) || hasForgotten.get(),
         file.of(noteId, Permission.PUBLIC));
   }
+
+/** As {@link #atReload}, for a file in the copy whose note is not in the tree. */
+public Permission ofCopiedFile(String noteId, FormerPermissions file, boolean hadPermissions) {
+  if (mayBeLeftBehind(noteId)) {
+    // The permissions that wait for the repaired file are not those of any other file.
+    return withLogins(hadPermissions ? LOCKED : ofPresent(noteId).orElseThrow());
+  }
+  return withLogins(afterCrash(noteId, atReload(noteId, file, hadPermissions)));
+}
+
+/**
+ * The text of a file becomes a second note, because its original has another one.
+ *
+ * @param locked true if the file can be more private than the original
+ */
+public Permission ofSecondText(String noteId, String original, boolean locked) {
+  Permission ofOriginal = ofPresent(original).filter(any -> !locked).orElse(lockedLike(original));
+  // The same text gets the same id, so this can be a removed note that began with it.
+  return withLogins(afterCrash(noteId, ofRemoved(noteId).orElse(ofOriginal)));
+}
+
+private Optional<Permission> ofPresent(String noteId) {
+  return view.value(Schema.PERMISSIONS, noteId).map(Permission::of);
+}
+
+/** Without logins, a lock protects nothing. */
+private Permission withLogins(Permission permission) {
+  return hasLogins || !FormerPermissions.isLock(permission) ? permission : Permission.PUBLIC;
+}
 
   /**
    * An administrator's file adds a note, or brings another cluster's text for one.

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.access;
 
 import static org.junit.Assert.assertEquals;
+import java.util.Optional;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
@@ -27,10 +28,10 @@ import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.junit.Test;
 
 /** Removes notes from the replicated state, and lets their files come back in each way. */
-public class ReturnedNotesTest {
+public class FirstPermissionsTest {
 
   private static final Permission PUBLIC = Permission.PUBLIC;
-  private static final Permission LOCKED = ReturnedNotes.LOCKED;
+  private static final Permission LOCKED = FirstPermissions.LOCKED;
   private static final Permission OPEN = PUBLIC.with(Kind.OWNERS, Set.of("ann"));
   private static final Permission PRIVATE = OPEN.with(Kind.READERS, Set.of("ann"));
   private static final FormerPermissions NO_FILE = new FormerPermissions(Map.of(), Map.of());
@@ -52,13 +53,13 @@ public class ReturnedNotesTest {
         Commands.put(Keys.NOTE_STORE, EntryValue.store(new StoreEntry("store", List.of("a")))));
   }
 
-  private ReturnedNotes remove(String noteId) {
+  private FirstPermissions remove(String noteId) {
     metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, noteId));
     return returned();
   }
 
-  private ReturnedNotes returned() {
-    return new ReturnedNotes(metadata.local(), true);
+  private FirstPermissions returned() {
+    return new FirstPermissions(metadata.local(), true);
   }
 
   @Test
@@ -66,7 +67,7 @@ public class ReturnedNotesTest {
     endImport();
     create("a", OPEN);
     permit("a", PRIVATE);
-    ReturnedNotes returned = remove("a");
+    FirstPermissions returned = remove("a");
     FormerPermissions atStart = new FormerPermissions(Map.of("a", OPEN), Map.of());
     for (FormerPermissions file : List.of(atStart, NO_FILE)) {
       assertEquals(LOCKED, returned.atReload("a", file, false));
@@ -84,6 +85,18 @@ public class ReturnedNotesTest {
     create("a", LOCKED);
     assertEquals(LOCKED, remove("a").fromBackup("a", OPEN));
   }
+
+@Test
+public void aCloneIsOpenOnlyIfItsTextIs() {
+  Optional<String> bob = Optional.of("bob");
+  Permission shared = Permission.privateTo("ann").with(Kind.READERS, Set.of("bob", "eve"));
+
+  assertEquals(FirstPermissions.ofCreator(bob, true), FirstPermissions.ofClone(OPEN, false, bob, true));
+  assertEquals(Permission.privateTo("bob"), FirstPermissions.ofClone(OPEN, false, bob, false));
+  assertEquals(Permission.privateTo("bob"), FirstPermissions.ofClone(OPEN, true, bob, true));
+  assertEquals(Permission.privateTo("bob"), FirstPermissions.ofClone(shared, false, bob, true));
+  assertEquals(shared, FirstPermissions.ofClone(shared, false, Optional.empty(), true));
+}
 
   @Test
   public void anImportedNoteIsLockedOnAServerWithoutItsFileOfPermissions() {
@@ -133,15 +146,15 @@ public class ReturnedNotesTest {
 
   @Test
   public void nothingIsLockedWithoutLogins() {
-    assertEquals(PUBLIC, new ReturnedNotes(metadata.local(), false).atReload("a", NO_FILE, true));
+    assertEquals(PUBLIC, new FirstPermissions(metadata.local(), false).atReload("a", NO_FILE, true));
   }
 
   @Test
   public void theLockOfASecondTextNamesItsNote() {
-    Permission lock = ReturnedNotes.lockedLike("A");
+    Permission lock = FirstPermissions.lockedLike("A");
     assertTrue(FormerPermissions.isLock(lock));
-    assertEquals(List.of("KEPT", "A"), ReturnedNotes.unlockedBy("KEPT", lock));
-    assertEquals(List.of("B"), ReturnedNotes.unlockedBy("B", LOCKED));
+    assertEquals(List.of("KEPT", "A"), FirstPermissions.unlockedBy("KEPT", lock));
+    assertEquals(List.of("B"), FirstPermissions.unlockedBy("B", LOCKED));
   }
 
   @Test
@@ -150,11 +163,11 @@ public class ReturnedNotesTest {
     permit("oldest", PRIVATE);
     assertEquals(OPEN, remove("oldest").fromBackup("unchanged", OPEN));
     EntryValue last = EntryValue.permission(PRIVATE.entry());
-    for (int note = 0; note < ReturnedNotes.REMEMBERED + 300; note++) {
+    for (int note = 0; note < FirstPermissions.REMEMBERED + 300; note++) {
       metadata.apply(Commands.put(Keys.lastPermission("n" + note), last));
     }
-    assertFalse(ReturnedNotes.forgetOldest(metadata));
-    assertTrue(ReturnedNotes.forgetOldest(metadata));
+    assertFalse(FirstPermissions.forgetOldest(metadata));
+    assertTrue(FirstPermissions.forgetOldest(metadata));
     assertEquals(LOCKED, returned().fromBackup("oldest", OPEN));
     assertEquals(LOCKED, returned().fromBackup("n299", OPEN));
     assertEquals(PRIVATE, returned().fromBackup("n300", OPEN));
