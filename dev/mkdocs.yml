@@ -93,6 +93,7 @@ nav:
       - docs/settings.md
       - docs/command-line.md
       - docs/rest-api.md
+      - docs/metrics.md
   - Contribute:
       - docs/architecture.md
       - CONTRIBUTING.md

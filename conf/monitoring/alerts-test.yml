@@ -32,6 +32,7 @@ tests:
           - exp_labels: {severity: warning, job: zeppelin, instance: b}
             exp_annotations:
               summary: Zeppelin server b does not answer
+              description: Start it. If it will not return, remove it from the cluster.
       - eval_time: 8m
         alertname: ZeppelinNoFailureTolerated
       - eval_time: 11m
@@ -66,7 +67,7 @@ tests:
           - exp_labels: {severity: critical, job: zeppelin, instance: a}
             exp_annotations:
               summary: Zeppelin server a cannot reach a majority of the servers
-              description: Start the missing servers, or repair the network.
+              description: Start the missing servers, or repair the network. If servers have lost their disks, read docs/disasters.md before you start them.
       - eval_time: 20m
         alertname: ZeppelinNoFailureTolerated
 
@@ -90,7 +91,7 @@ tests:
           - exp_labels: {severity: warning, job: zeppelin}
             exp_annotations:
               summary: 3 starts of interpreter processes failed in 15 min
-              description: The logs of the servers contain the reasons.
+              description: Search the logs of the servers for "Interpreter process not started".
       - eval_time: 70m
         alertname: ZeppelinStartsFail
       - eval_time: 12m
@@ -205,7 +206,7 @@ tests:
           - exp_labels: {severity: warning, job: zeppelin, state: overdue}
             exp_annotations:
               summary: Runs of notes are overdue
-              description: The tab "Runs" of the page "Cluster" has the notes and the reasons.
+              description: The tab "Runs" of the page "Cluster" has the notes and the reasons. Cancel the run that hangs, or raise zeppelin.cluster.cron.runs.max.
       - eval_time: 8m
         alertname: ZeppelinRunsLate
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.audit;
 
+import java.util.TreeMap;
+import java.util.TreeSet;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
@@ -193,8 +195,17 @@ public final class AuditRule {
     return TABLE.stream().filter(rule -> rule.requests.matcher(request).matches()).findFirst();
   }
 
-  static Set<String> actions() {
-    return TABLE.stream().map(AuditRule::action).collect(Collectors.toSet());
+  /** Returns the logged actions, each with the names of the fields that its rules add. */
+  static Map<String, Set<String>> actions() {
+    Map<String, Set<String>> actions = new TreeMap<>();
+    for (AuditRule rule : TABLE) {
+      if (rule.logged) {
+        Set<String> names = actions.computeIfAbsent(rule.action, any -> new TreeSet<>());
+        names.addAll(rule.variables);
+        rule.fields.forEach(field -> names.add(field.split("=", -1)[0]));
+      }
+    }
+    return actions;
   }
 
   String action() {

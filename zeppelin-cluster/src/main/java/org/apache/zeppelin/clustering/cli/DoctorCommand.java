@@ -20,6 +20,12 @@ import picocli.CommandLine.Parameters;
     description = {
       "Finds mistakes in the installation of the server on this machine, and says how to correct"
           + " them. The server need not run. Run this as the user that runs Zeppelin.",
+      "Checks addresses, ports, certificates, clocks, directories, disk space, settings, Zeppelin's"
+          + " release, and whether Hadoop's client works on this Java. Compares clocks only with"
+          + " servers that have the same web port. Creates .zeppelin-cluster-storage in the"
+          + " directory of a copy, to check that it is shared.",
+      "Also lists schedules whose text other users can change. With logins and a secret or key"
+          + " file, reports if confinement is off. Neither changes the exit status.",
       "To find differences between servers, use --facts on one of them and --compare on the other."
     })
 final class DoctorCommand extends Subcommand {

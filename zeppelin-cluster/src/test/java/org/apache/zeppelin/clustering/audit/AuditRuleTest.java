@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import java.io.File;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
@@ -106,14 +107,14 @@ public class AuditRuleTest {
 
   @Test
   public void thePageListsAllActions() throws IOException {
-    String page = page("audit.md");
-    Set<String> listed = new TreeSet<>();
-    for (String row : found("(?m)^\\| (`[a-z]+\\.` .+)$", page)) {
-      String[] cells = row.split("\\|");
-      String subject = cells[0].replace("`", "").trim();
-      found("`([a-z]+)`", cells[1]).forEach(verb -> listed.add(subject + verb));
-    }
-    listed.add("request");
-    assertEquals(new TreeSet<>(AuditRule.actions()), listed);
+    StringBuilder page = new StringBuilder("\n| action | further fields |\n|---|---|\n");
+    AuditRule.actions()
+        .forEach(
+            (action, fields) -> {
+              String names = fields.isEmpty() ? "" : "`" + String.join("`, `", fields) + "`";
+              page.append("| `" + action + "` | " + names + " |\n");
+            });
+    TestFiles.assertGenerated(
+        "docs/audit.md", "<!-- The rest is generated from AuditRule.java. -->\n", page);
   }
 }

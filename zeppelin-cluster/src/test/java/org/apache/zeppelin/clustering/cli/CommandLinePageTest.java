@@ -5,6 +5,8 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import java.io.IOException;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -15,7 +17,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Checks the help that the commands print. It is the only reference of their arguments. */
+/** Checks the help that the commands print, and generates docs/command-line.md from it. */
 public class CommandLinePageTest {
 
   private static String print(String... arguments) {
@@ -53,6 +55,14 @@ public class CommandLinePageTest {
       assertContains(manual, "### " + command.name());
       assertContains(manual, command.usageMessage().description());
     }
+  }
+
+  @Test
+  public void thePageHasTheManual() throws IOException {
+    TestFiles.assertGenerated(
+        "docs/command-line.md",
+        "<!-- The rest is generated from the help of the commands. -->\n",
+        "\n" + print("manual"));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.prometheus.PrometheusConfig;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
@@ -150,9 +151,18 @@ public class ClusterMetricsTest {
     assertValue("zeppelin_cluster_late_runs{state=\"overdue\",}", 0);
   }
 
-  /** Compares docs/monitoring.md, the alerts and the dashboard with the metrics. */
+  /** After a change of a metric or an alert, this writes the page again and fails once. */
   @Test
-  public void theMetricsAreDocumentedAndTheAlertsUseExistingOnes() throws IOException {
+  public void thePageHasEveryAlertAndMetric() throws IOException {
+    String rules = Files.readString(Path.of("../conf/monitoring/alerts.yml"));
+    TestFiles.assertGenerated(
+        "docs/metrics.md",
+        "<!-- The rest is generated. -->\n",
+        MetricsPage.alerts(rules) + MetricsPage.metrics(prometheus.scrape()));
+  }
+
+  @Test
+  public void theAlertsAndTheDashboardUseExistingMetrics() throws IOException {
     Set<String> published = new TreeSet<>();
     prometheus
         .scrape()
@@ -161,7 +171,6 @@ public class ClusterMetricsTest {
         .map(line -> line.split(" ")[2])
         .filter(name -> !name.endsWith(LONGEST))
         .forEach(published::add);
-    assertEquals(published, names("docs/monitoring.md"));
     for (String file : List.of("alerts.yml", "alerts-test.yml", "dashboard.json")) {
       Set<String> used = names("conf/monitoring/" + file);
       used.removeAll(published);
