@@ -44,19 +44,15 @@ not_in_nav: |
 
 nav:
   - Overview: README.md
-  - docs/choosing.md
-  - docs/reliability.md
+  - docs/limits.md
   - docs/first-cluster.md
   - docs/security.md
   - docs/backup.md
   - docs/operations.md
   - docs/writing-notes.md
   - Plan a cluster:
-      - docs/storage.md
       - docs/sizing.md
       - docs/performance.md
-      - docs/tested.md
-      - docs/limits.md
       - docs/differences.md
   - Install it:
       - docs/installation.md
@@ -74,7 +70,6 @@ nav:
   - Operate it:
       - docs/users.md
       - docs/interpreters.md
-      - docs/monitoring.md
       - docs/audit.md
       - docs/history.md
       - docs/upgrade.md
@@ -82,14 +77,12 @@ nav:
   - Repair it:
       - docs/troubleshooting.md
       - docs/disasters.md
-      - docs/clones.md
   - Build pipelines:
       - docs/runs.md
       - docs/schedules.md
       - docs/tokens.md
       - docs/git.md
   - Find a name:
-      - docs/glossary.md
       - docs/settings.md
       - docs/command-line.md
       - docs/rest-api.md

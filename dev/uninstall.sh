@@ -100,7 +100,7 @@ say_data() {
   local data outdated
   outdated="Do not delete it, it has the notes. Those in zeppelin.notebook.dir are out of date, and"
   outdated+=" removed ones would return without their permissions. Before you restart Zeppelin, follow"
-  outdated+=" 'Back to a plain Zeppelin' in docs/storage.md:"
+  outdated+=" 'Back to a plain Zeppelin' in docs/installation.md:"
   [[ -n $export_option ]] || outdated+=" 'zeppelin-cluster export' writes the notes with their history, and"
   outdated+=" 'zeppelin-cluster restore' puts the export in place"
   if ! data=$(data_dir); then

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Prometheus for a Zeppelin cluster. Replace host1 to host3 by your servers, and put alerts.yml into
-# the same directory. docs/monitoring.md describes the setting that Zeppelin needs.
+# the same directory. Zeppelin needs zeppelin.metric.enable.prometheus=true on all servers.
 
 global:
   scrape_interval: 15s

@@ -62,9 +62,9 @@ public class DrillIT {
   private static final String RESTORE_ONE = "backup.md#restore-one-note";
   private static final String RESTORE_ALL = "backup.md#restore-all-notes";
   private static final String TAKE_OVER = "copy.md#one-owner-of-a-mirror-or-copy";
-  private static final String ROLLBACK = "clones.md#roll-the-disks-back";
+  private static final String ROLLBACK = "disasters.md#roll-the-disks-back";
   private static final String RECOVER = "disasters.md#a-majority-has-lost-its-disks";
-  private static final String PLAIN = "storage.md#back-to-a-plain-zeppelin";
+  private static final String PLAIN = "installation.md#back-to-a-plain-zeppelin";
   private static final String FIRST_START = "installation.md#first-start";
   private static final String BY_HAND = "installation.md#install-it-by-hand";
   private static final String UPGRADE = "upgrade.md#upgrade-the-module";

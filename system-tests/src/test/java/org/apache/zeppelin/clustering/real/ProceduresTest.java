@@ -18,14 +18,12 @@ public class ProceduresTest {
   private static final List<String> PAGES =
       List.of(
           "backup.md",
-          "clones.md",
           "copy.md",
           "disasters.md",
           "installation.md",
           "operations.md",
           "second-user.md",
           "security.md",
-          "storage.md",
           "upgrade.md",
           "users.md");
 

@@ -82,7 +82,7 @@ final class OutsideHealth {
             + " there. The last writer was "
             + other.name()
             + ". After a rollback, revoked permissions and API tokens work again: see"
-            + " docs/clones.md.",
+            + " \"Roll the disks back\" in docs/disasters.md.",
         changeSettings(place),
         "If only this cluster is to go on, run 'zeppelin-cluster take-over "
             + place.word()
