@@ -65,7 +65,6 @@ nav:
       - docs/hadoop.md
       - docs/kerberos.md
       - docs/copy.md
-      - docs/mirror.md
       - docs/second-user.md
   - Operate it:
       - docs/users.md
@@ -80,7 +79,6 @@ nav:
   - Build pipelines:
       - docs/runs.md
       - docs/schedules.md
-      - docs/tokens.md
       - docs/git.md
   - Find a name:
       - docs/settings.md
