@@ -437,7 +437,10 @@ struct HistoryCutEntry {
 }
 
 /** A user who is locked out. The key has the name. */
-struct LockOutEntry {}
+struct LockOutEntry {
+  /** The epochs of the processes that the lock-out has stopped. Needs format 16. */
+  1: optional list<i64> processes
+}
 
 /** The settings of a member that grant rights. */
 struct RightSettingsEntry {

@@ -16,6 +16,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -32,6 +33,8 @@ public class LockOutCases {
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private static RealCluster ann;
+
+  private final List<ProcessHandle> detached = new ArrayList<>();
 
   @BeforeClass
   public static void up() throws Exception {
@@ -168,6 +171,56 @@ public class LockOutCases {
     command("ann", 0, "lock-out", "lee", "--lift");
     assertFalse(as("lee").raw(1, "/credential").contains("lees-name"));
     command("ann", 5, "lock-out", "lee", "--lift");
+  }
+
+  @Test
+  public void theProgramsOfTheUsersOwnProcessesEnd() throws Exception {
+    ann.sampleSetting("free", Map.of("zeppelin.cluster.interpreter.confine", "false"));
+    ann.changeBinding(UsersIT.SERVERS, "free", "isolated", "shared");
+    ann.sampleSetting("alone", Map.of());
+    ann.changeBinding(UsersIT.SERVERS, "alone", "scoped", "shared");
+    RealCluster lee = as("lee");
+    RealCluster bob = as("bob");
+    try {
+      List<ProcessHandle> spared = new ArrayList<>();
+      spared.add(detach(bob, 1, "alone"));
+      ProcessHandle earlier = detach(lee, 1, "own");
+      for (String setting : List.of("alone", "own")) {
+        ann.put(1, "/interpreter/setting/restart/" + setting, null);
+      }
+      spared.addAll(List.of(detach(lee, 1, "sample"), detach(bob, 1, "own")));
+      List<ProcessHandle> ended =
+          List.of(earlier, detach(lee, 2, "own"), detach(lee, 1, "free"), detach(lee, 2, "alone"));
+      String launcher = ann.process(1, "free").get("server").getAsString();
+      Map<String, String> other = Map.of("server", ann.id(3 - ann.numberOf(1, launcher)));
+      ann.awaitCode(200, 1, "POST", "/cluster/processes/free-lee/move", other);
+      assertTrue("a restart ends no such program", runs(earlier));
+
+      command("ann", 0, "lock-out", "Lee");
+
+      for (ProcessHandle program : ended) {
+        ann.await("the end of program " + ended.indexOf(program), () -> !runs(program), it -> it);
+      }
+      spared.forEach(program -> assertTrue("program " + spared.indexOf(program), runs(program)));
+    } finally {
+      detached.forEach(ProcessHandle::destroyForcibly);
+      ann.call(1, "DELETE", "/cluster/lockouts/lee", null);
+      ann.put(1, "/interpreter/setting/restart/own", null);
+    }
+  }
+
+  /** Starts a program that ignores SIGTERM, with another parent and a session of its own. */
+  private ProcessHandle detach(RealCluster user, int server, String setting) throws Exception {
+    String start = "trap '' TERM; setsid nohup sleep 600 </dev/null >/dev/null 2>&1 & echo $!";
+    String pid = user.run(server, "%" + setting + " sh " + start).success().strip();
+    ProcessHandle program = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+    detached.add(program);
+    return program;
+  }
+
+  /** False for a zombie too. */
+  private static boolean runs(ProcessHandle program) {
+    return program.info().command().isPresent();
   }
 
   private static void awaitNewestRun(RealCluster reader, String note, String text)

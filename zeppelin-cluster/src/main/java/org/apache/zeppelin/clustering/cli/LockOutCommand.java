@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Locks a user out. Without USER, lists the users who are locked out.",
       "Ends the logins and API tokens, refuses new logins, pauses the schedules, cancels the"
-          + " paragraphs and stops the user's own processes. The case of the name does not matter."
+          + " paragraphs and stops the user's own processes, with the programs that they have started. The case of the name does not matter."
     })
 final class LockOutCommand extends ClusterCommand {
 

@@ -8,8 +8,8 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 
 /**
- * The users as whom nobody logs in and nothing runs, with each realm, until an administrator lifts
- * the lock-out. A lock-out covers all spellings that a directory server takes for one name.
+ * The users as whom nobody logs in and no paragraph runs, with each realm, until an administrator
+ * lifts the lock-out. A lock-out covers all spellings that a directory server takes for one name.
  */
 public final class LockOuts {
 

@@ -47,6 +47,11 @@ public final class Format {
     return number >= SAFE_DEFAULTS;
   }
 
+  /** Whether a lock-out may name the processes that it has stopped. */
+  public boolean recordsLockedOutProcesses() {
+    return number >= REAL_FILES;
+  }
+
   public int number() {
     return number;
   }

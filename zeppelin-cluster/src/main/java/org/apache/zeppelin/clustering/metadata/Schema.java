@@ -370,7 +370,7 @@ public final class Schema {
           .backup(CARRIED)
           .onRename(RenameRule.kept())
           .writtenBy("web")
-          .about("a user, in lower case, who may not log in and as whom nothing runs");
+          .about("a user, in lower case, who may not log in and as whom no paragraph runs");
 
   public static final Table<Rename> RENAMES =
       table("lock/rename/<user>", UserCodecs.RENAME)

@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.login.LockOuts;
+import org.apache.zeppelin.clustering.login.UserMarks;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -31,6 +33,11 @@ import org.apache.zeppelin.clustering.words.Words;
  * on, the servers refuse the user's logins and code. Each step can be repeated. Blocks.
  */
 final class LockOut {
+
+  private static final String PROGRAMS =
+      "The servers end the background programs that the user's own processes have started on their"
+          + " machines. What the user has started in a shared process, under another account or on"
+          + " another system goes on.";
 
   private final Metadata metadata;
   private final DepartedUsers.Cluster cluster;
@@ -64,7 +71,8 @@ final class LockOut {
           "A lock-out needs release 0.6.0 on all servers. Complete the upgrade. Until then, remove"
               + " the account, and call DELETE /api/cluster/logins/USER");
     }
-    commit(Schema.LOCK_OUTS.put(id, new LockOutEntry()));
+    LockOutEntry former = metadata.latest().value(Schema.LOCK_OUTS, id).orElse(new LockOutEntry());
+    commit(Schema.LOCK_OUTS.put(id, former));
     Set<String> names = spellings(metadata.latest().versions(Schema.CREDENTIALS).keySet());
     Set<String> loggedIn = spellings(cluster.loginUsers());
     int logins = loggedIn.stream().mapToInt(cluster::endLogins).sum();
@@ -85,6 +93,7 @@ final class LockOut {
             "Ended logins and API tokens: " + logins + ".",
             "Paused schedules, by note: " + listed(notes),
             "Stopped processes: " + listed(processes),
+            PROGRAMS,
             "Credentials: " + credentials + ".");
     Map<String, Object> body = Map.of("logins", logins, "schedules", notes, "processes", processes);
     return failures.isEmpty()
@@ -112,6 +121,7 @@ final class LockOut {
   private List<String> stopProcesses(List<String> failures) {
     MetadataView view = metadata.latest();
     List<String> stopped = new ArrayList<>();
+    List<Long> epochs = new ArrayList<>();
     for (Row<ProcessEntry> row : view.rows(Schema.PROCESSES)) {
       if (!isOwn(row.value(), view)) {
         continue;
@@ -128,8 +138,22 @@ final class LockOut {
         }
       }
       stopped.add(row.id());
+      epochs.add(row.epoch());
+    }
+    if (!epochs.isEmpty() && view.format().recordsLockedOutProcesses()) {
+      recordStopped(epochs);
     }
     return stopped;
+  }
+
+  /** The servers then end the programs of these processes. This undoes no lift. */
+  private void recordStopped(List<Long> epochs) {
+    Optional<Row<LockOutEntry>> row = metadata.latest().row(Schema.LOCK_OUTS, id);
+    if (row.isPresent()) {
+      LockOutEntry entry = row.get().value().deepCopy();
+      epochs.forEach(entry::addToProcesses);
+      commit(Schema.LOCK_OUTS.set(id, row.get().version(), entry));
+    }
   }
 
   /** True if no other user has variables in the process. */
@@ -139,8 +163,8 @@ final class LockOut {
       return false;
     }
     String group = process.getInterpreterGroupId();
-    return (group + "-").startsWith(process.getSettingId() + "-" + starter + "-")
-        || group.startsWith(process.getSettingName() + "-isolated-")
+    return UserMarks.isPersonal(starter, process.getSettingId(), group)
+        || UserMarks.isPersonal(starter, process.getSettingName(), group)
         || view.has(Schema.CLIENT_SESSIONS, group)
         || (process.getSessionsSize() > 0
             && process.getSessions().keySet().stream()

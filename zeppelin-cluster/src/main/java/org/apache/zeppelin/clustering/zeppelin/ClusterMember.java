@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.browsers.IdleNotices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.LockedOutPrograms;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
@@ -166,6 +167,7 @@ final class ClusterMember implements MemberNotes.Later {
     parts.add(noteRuns.coordinator(), RunCoordinator::start, RunCoordinator::close);
     parts.add(
         make.lockedOutWork(noteRuns, interpreters), LockedOutWork::start, LockedOutWork::close);
+    parts.add(make.lockedOutPrograms(), LockedOutPrograms::start, LockedOutPrograms::close);
     parts.add(cron, ScheduledNotes::start, ScheduledNotes::close);
     parts.add(jobs, JobPages::close);
     parts.add(search, SearchPages::start, SearchPages::close);

@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.MessageGate;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.LockedOutPrograms;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
@@ -145,6 +146,10 @@ final class MemberFactory {
         services.servers().reconciler(),
         noteRuns.coordinator(),
         interpreters.queues);
+  }
+
+  LockedOutPrograms lockedOutPrograms() {
+    return new LockedOutPrograms(services.metadata(), services.servers().reconciler());
   }
 
   Recovery recovery(

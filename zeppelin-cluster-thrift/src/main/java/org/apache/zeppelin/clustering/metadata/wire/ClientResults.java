@@ -603,16 +603,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
           case 3: // RESULTS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map308 = iprot.readMapBegin();
-                struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map308.size);
-                long _key309;
-                @org.apache.thrift.annotation.Nullable Result _val310;
-                for (int _i311 = 0; _i311 < _map308.size; ++_i311)
+                org.apache.thrift.protocol.TMap _map316 = iprot.readMapBegin();
+                struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map316.size);
+                long _key317;
+                @org.apache.thrift.annotation.Nullable Result _val318;
+                for (int _i319 = 0; _i319 < _map316.size; ++_i319)
                 {
-                  _key309 = iprot.readI64();
-                  _val310 = new Result();
-                  _val310.read(iprot);
-                  struct.results.put(_key309, _val310);
+                  _key317 = iprot.readI64();
+                  _val318 = new Result();
+                  _val318.read(iprot);
+                  struct.results.put(_key317, _val318);
                 }
                 iprot.readMapEnd();
               }
@@ -663,10 +663,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (java.util.Map.Entry<java.lang.Long, Result> _iter312 : struct.results.entrySet())
+          for (java.util.Map.Entry<java.lang.Long, Result> _iter320 : struct.results.entrySet())
           {
-            oprot.writeI64(_iter312.getKey());
-            _iter312.getValue().write(oprot);
+            oprot.writeI64(_iter320.getKey());
+            _iter320.getValue().write(oprot);
           }
           oprot.writeMapEnd();
         }
@@ -697,10 +697,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
       oprot.writeI64(struct.answeredBelow);
       {
         oprot.writeI32(struct.results.size());
-        for (java.util.Map.Entry<java.lang.Long, Result> _iter313 : struct.results.entrySet())
+        for (java.util.Map.Entry<java.lang.Long, Result> _iter321 : struct.results.entrySet())
         {
-          oprot.writeI64(_iter313.getKey());
-          _iter313.getValue().write(oprot);
+          oprot.writeI64(_iter321.getKey());
+          _iter321.getValue().write(oprot);
         }
       }
       oprot.writeI64(struct.lastIndex);
@@ -714,16 +714,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
       struct.answeredBelow = iprot.readI64();
       struct.setAnsweredBelowIsSet(true);
       {
-        org.apache.thrift.protocol.TMap _map314 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
-        struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map314.size);
-        long _key315;
-        @org.apache.thrift.annotation.Nullable Result _val316;
-        for (int _i317 = 0; _i317 < _map314.size; ++_i317)
+        org.apache.thrift.protocol.TMap _map322 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
+        struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map322.size);
+        long _key323;
+        @org.apache.thrift.annotation.Nullable Result _val324;
+        for (int _i325 = 0; _i325 < _map322.size; ++_i325)
         {
-          _key315 = iprot.readI64();
-          _val316 = new Result();
-          _val316.read(iprot);
-          struct.results.put(_key315, _val316);
+          _key323 = iprot.readI64();
+          _val324 = new Result();
+          _val324.read(iprot);
+          struct.results.put(_key323, _val324);
         }
       }
       struct.setResultsIsSet(true);

@@ -13,14 +13,19 @@ package org.apache.zeppelin.clustering.metadata.wire;
 public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockOutEntry._Fields>, java.io.Serializable, Cloneable, Comparable<LockOutEntry> {
   private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("LockOutEntry");
 
+  private static final org.apache.thrift.protocol.TField PROCESSES_FIELD_DESC = new org.apache.thrift.protocol.TField("processes", org.apache.thrift.protocol.TType.LIST, (short)1);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new LockOutEntryStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new LockOutEntryTupleSchemeFactory();
 
+  private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.Long> processes; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
-;
+    /**
+     * The epochs of the processes that the lock-out has stopped. Needs format 16.
+     */
+    PROCESSES((short)1, "processes");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -36,6 +41,8 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
     @org.apache.thrift.annotation.Nullable
     public static _Fields findByThriftId(int fieldId) {
       switch(fieldId) {
+        case 1: // PROCESSES
+          return PROCESSES;
         default:
           return null;
       }
@@ -77,9 +84,15 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
       return _fieldName;
     }
   }
+
+  // isset id assignments
+  private static final _Fields[] optionals = {_Fields.PROCESSES};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
+    tmpMap.put(_Fields.PROCESSES, new org.apache.thrift.meta_data.FieldMetaData("processes", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
+            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64))));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(LockOutEntry.class, metaDataMap);
   }
@@ -91,6 +104,10 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
    * Performs a deep copy on <i>other</i>.
    */
   public LockOutEntry(LockOutEntry other) {
+    if (other.isSetProcesses()) {
+      java.util.List<java.lang.Long> __this__processes = new java.util.ArrayList<java.lang.Long>(other.processes);
+      this.processes = __this__processes;
+    }
   }
 
   @Override
@@ -100,11 +117,67 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
 
   @Override
   public void clear() {
+    this.processes = null;
+  }
+
+  public int getProcessesSize() {
+    return (this.processes == null) ? 0 : this.processes.size();
+  }
+
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Iterator<java.lang.Long> getProcessesIterator() {
+    return (this.processes == null) ? null : this.processes.iterator();
+  }
+
+  public void addToProcesses(long elem) {
+    if (this.processes == null) {
+      this.processes = new java.util.ArrayList<java.lang.Long>();
+    }
+    this.processes.add(elem);
+  }
+
+  /**
+   * The epochs of the processes that the lock-out has stopped. Needs format 16.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.util.List<java.lang.Long> getProcesses() {
+    return this.processes;
+  }
+
+  /**
+   * The epochs of the processes that the lock-out has stopped. Needs format 16.
+   */
+  public LockOutEntry setProcesses(@org.apache.thrift.annotation.Nullable java.util.List<java.lang.Long> processes) {
+    this.processes = processes;
+    return this;
+  }
+
+  public void unsetProcesses() {
+    this.processes = null;
+  }
+
+  /** Returns true if field processes is set (has been assigned a value) and false otherwise */
+  public boolean isSetProcesses() {
+    return this.processes != null;
+  }
+
+  public void setProcessesIsSet(boolean value) {
+    if (!value) {
+      this.processes = null;
+    }
   }
 
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
+    case PROCESSES:
+      if (value == null) {
+        unsetProcesses();
+      } else {
+        setProcesses((java.util.List<java.lang.Long>)value);
+      }
+      break;
+
     }
   }
 
@@ -112,6 +185,9 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
   @Override
   public java.lang.Object getFieldValue(_Fields field) {
     switch (field) {
+    case PROCESSES:
+      return getProcesses();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -124,6 +200,8 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
     }
 
     switch (field) {
+    case PROCESSES:
+      return isSetProcesses();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -141,12 +219,25 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
     if (this == that)
       return true;
 
+    boolean this_present_processes = true && this.isSetProcesses();
+    boolean that_present_processes = true && that.isSetProcesses();
+    if (this_present_processes || that_present_processes) {
+      if (!(this_present_processes && that_present_processes))
+        return false;
+      if (!this.processes.equals(that.processes))
+        return false;
+    }
+
     return true;
   }
 
   @Override
   public int hashCode() {
     int hashCode = 1;
+
+    hashCode = hashCode * 8191 + ((isSetProcesses()) ? 131071 : 524287);
+    if (isSetProcesses())
+      hashCode = hashCode * 8191 + processes.hashCode();
 
     return hashCode;
   }
@@ -159,6 +250,16 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
 
     int lastComparison = 0;
 
+    lastComparison = java.lang.Boolean.compare(isSetProcesses(), other.isSetProcesses());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetProcesses()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.processes, other.processes);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -183,6 +284,15 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
     java.lang.StringBuilder sb = new java.lang.StringBuilder("LockOutEntry(");
     boolean first = true;
 
+    if (isSetProcesses()) {
+      sb.append("processes:");
+      if (this.processes == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.processes);
+      }
+      first = false;
+    }
     sb.append(")");
     return sb.toString();
   }
@@ -228,6 +338,24 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
           break;
         }
         switch (schemeField.id) {
+          case 1: // PROCESSES
+            if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
+              {
+                org.apache.thrift.protocol.TList _list242 = iprot.readListBegin();
+                struct.processes = new java.util.ArrayList<java.lang.Long>(_list242.size);
+                long _elem243;
+                for (int _i244 = 0; _i244 < _list242.size; ++_i244)
+                {
+                  _elem243 = iprot.readI64();
+                  struct.processes.add(_elem243);
+                }
+                iprot.readListEnd();
+              }
+              struct.setProcessesIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
           default:
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
         }
@@ -244,6 +372,20 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
       struct.validate();
 
       oprot.writeStructBegin(STRUCT_DESC);
+      if (struct.processes != null) {
+        if (struct.isSetProcesses()) {
+          oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
+          {
+            oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.I64, struct.processes.size()));
+            for (long _iter245 : struct.processes)
+            {
+              oprot.writeI64(_iter245);
+            }
+            oprot.writeListEnd();
+          }
+          oprot.writeFieldEnd();
+        }
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -262,11 +404,39 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
     @Override
     public void write(org.apache.thrift.protocol.TProtocol prot, LockOutEntry struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+      java.util.BitSet optionals = new java.util.BitSet();
+      if (struct.isSetProcesses()) {
+        optionals.set(0);
+      }
+      oprot.writeBitSet(optionals, 1);
+      if (struct.isSetProcesses()) {
+        {
+          oprot.writeI32(struct.processes.size());
+          for (long _iter246 : struct.processes)
+          {
+            oprot.writeI64(_iter246);
+          }
+        }
+      }
     }
 
     @Override
     public void read(org.apache.thrift.protocol.TProtocol prot, LockOutEntry struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
+      java.util.BitSet incoming = iprot.readBitSet(1);
+      if (incoming.get(0)) {
+        {
+          org.apache.thrift.protocol.TList _list247 = iprot.readListBegin(org.apache.thrift.protocol.TType.I64);
+          struct.processes = new java.util.ArrayList<java.lang.Long>(_list247.size);
+          long _elem248;
+          for (int _i249 = 0; _i249 < _list247.size; ++_i249)
+          {
+            _elem248 = iprot.readI64();
+            struct.processes.add(_elem248);
+          }
+        }
+        struct.setProcessesIsSet(true);
+      }
     }
   }
 

@@ -540,14 +540,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
           case 3: // OTHERS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list276 = iprot.readListBegin();
-                struct.others = new java.util.ArrayList<Request>(_list276.size);
-                @org.apache.thrift.annotation.Nullable Request _elem277;
-                for (int _i278 = 0; _i278 < _list276.size; ++_i278)
+                org.apache.thrift.protocol.TList _list284 = iprot.readListBegin();
+                struct.others = new java.util.ArrayList<Request>(_list284.size);
+                @org.apache.thrift.annotation.Nullable Request _elem285;
+                for (int _i286 = 0; _i286 < _list284.size; ++_i286)
                 {
-                  _elem277 = new Request();
-                  _elem277.read(iprot);
-                  struct.others.add(_elem277);
+                  _elem285 = new Request();
+                  _elem285.read(iprot);
+                  struct.others.add(_elem285);
                 }
                 iprot.readListEnd();
               }
@@ -588,9 +588,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
           oprot.writeFieldBegin(OTHERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.others.size()));
-            for (Request _iter279 : struct.others)
+            for (Request _iter287 : struct.others)
             {
-              _iter279.write(oprot);
+              _iter287.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -625,9 +625,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
       if (struct.isSetOthers()) {
         {
           oprot.writeI32(struct.others.size());
-          for (Request _iter280 : struct.others)
+          for (Request _iter288 : struct.others)
           {
-            _iter280.write(oprot);
+            _iter288.write(oprot);
           }
         }
       }
@@ -644,14 +644,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
       java.util.BitSet incoming = iprot.readBitSet(1);
       if (incoming.get(0)) {
         {
-          org.apache.thrift.protocol.TList _list281 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.others = new java.util.ArrayList<Request>(_list281.size);
-          @org.apache.thrift.annotation.Nullable Request _elem282;
-          for (int _i283 = 0; _i283 < _list281.size; ++_i283)
+          org.apache.thrift.protocol.TList _list289 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.others = new java.util.ArrayList<Request>(_list289.size);
+          @org.apache.thrift.annotation.Nullable Request _elem290;
+          for (int _i291 = 0; _i291 < _list289.size; ++_i291)
           {
-            _elem282 = new Request();
-            _elem282.read(iprot);
-            struct.others.add(_elem282);
+            _elem290 = new Request();
+            _elem290.read(iprot);
+            struct.others.add(_elem290);
           }
         }
         struct.setOthersIsSet(true);

@@ -439,14 +439,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
           case 2: // COMMANDS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list260 = iprot.readListBegin();
-                struct.commands = new java.util.ArrayList<Command>(_list260.size);
-                @org.apache.thrift.annotation.Nullable Command _elem261;
-                for (int _i262 = 0; _i262 < _list260.size; ++_i262)
+                org.apache.thrift.protocol.TList _list268 = iprot.readListBegin();
+                struct.commands = new java.util.ArrayList<Command>(_list268.size);
+                @org.apache.thrift.annotation.Nullable Command _elem269;
+                for (int _i270 = 0; _i270 < _list268.size; ++_i270)
                 {
-                  _elem261 = new Command();
-                  _elem261.read(iprot);
-                  struct.commands.add(_elem261);
+                  _elem269 = new Command();
+                  _elem269.read(iprot);
+                  struct.commands.add(_elem269);
                 }
                 iprot.readListEnd();
               }
@@ -480,9 +480,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
         oprot.writeFieldBegin(COMMANDS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.commands.size()));
-          for (Command _iter263 : struct.commands)
+          for (Command _iter271 : struct.commands)
           {
-            _iter263.write(oprot);
+            _iter271.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -509,9 +509,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
       struct.id.write(oprot);
       {
         oprot.writeI32(struct.commands.size());
-        for (Command _iter264 : struct.commands)
+        for (Command _iter272 : struct.commands)
         {
-          _iter264.write(oprot);
+          _iter272.write(oprot);
         }
       }
     }
@@ -523,14 +523,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
       struct.id.read(iprot);
       struct.setIdIsSet(true);
       {
-        org.apache.thrift.protocol.TList _list265 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.commands = new java.util.ArrayList<Command>(_list265.size);
-        @org.apache.thrift.annotation.Nullable Command _elem266;
-        for (int _i267 = 0; _i267 < _list265.size; ++_i267)
+        org.apache.thrift.protocol.TList _list273 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.commands = new java.util.ArrayList<Command>(_list273.size);
+        @org.apache.thrift.annotation.Nullable Command _elem274;
+        for (int _i275 = 0; _i275 < _list273.size; ++_i275)
         {
-          _elem266 = new Command();
-          _elem266.read(iprot);
-          struct.commands.add(_elem266);
+          _elem274 = new Command();
+          _elem274.read(iprot);
+          struct.commands.add(_elem274);
         }
       }
       struct.setCommandsIsSet(true);

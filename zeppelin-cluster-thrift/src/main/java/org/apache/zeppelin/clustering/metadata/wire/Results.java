@@ -342,14 +342,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
           case 1: // RESULTS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list292 = iprot.readListBegin();
-                struct.results = new java.util.ArrayList<Result>(_list292.size);
-                @org.apache.thrift.annotation.Nullable Result _elem293;
-                for (int _i294 = 0; _i294 < _list292.size; ++_i294)
+                org.apache.thrift.protocol.TList _list300 = iprot.readListBegin();
+                struct.results = new java.util.ArrayList<Result>(_list300.size);
+                @org.apache.thrift.annotation.Nullable Result _elem301;
+                for (int _i302 = 0; _i302 < _list300.size; ++_i302)
                 {
-                  _elem293 = new Result();
-                  _elem293.read(iprot);
-                  struct.results.add(_elem293);
+                  _elem301 = new Result();
+                  _elem301.read(iprot);
+                  struct.results.add(_elem301);
                 }
                 iprot.readListEnd();
               }
@@ -378,9 +378,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (Result _iter295 : struct.results)
+          for (Result _iter303 : struct.results)
           {
-            _iter295.write(oprot);
+            _iter303.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -406,9 +406,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.results.size());
-        for (Result _iter296 : struct.results)
+        for (Result _iter304 : struct.results)
         {
-          _iter296.write(oprot);
+          _iter304.write(oprot);
         }
       }
     }
@@ -417,14 +417,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
     public void read(org.apache.thrift.protocol.TProtocol prot, Results struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
-        org.apache.thrift.protocol.TList _list297 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.results = new java.util.ArrayList<Result>(_list297.size);
-        @org.apache.thrift.annotation.Nullable Result _elem298;
-        for (int _i299 = 0; _i299 < _list297.size; ++_i299)
+        org.apache.thrift.protocol.TList _list305 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.results = new java.util.ArrayList<Result>(_list305.size);
+        @org.apache.thrift.annotation.Nullable Result _elem306;
+        for (int _i307 = 0; _i307 < _list305.size; ++_i307)
         {
-          _elem298 = new Result();
-          _elem298.read(iprot);
-          struct.results.add(_elem298);
+          _elem306 = new Result();
+          _elem306.read(iprot);
+          struct.results.add(_elem306);
         }
       }
       struct.setResultsIsSet(true);

@@ -344,15 +344,15 @@ public class RightSettingsEntry implements org.apache.thrift.TBase<RightSettings
           case 1: // SETTINGS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map242 = iprot.readMapBegin();
-                struct.settings = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map242.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key243;
-                @org.apache.thrift.annotation.Nullable java.lang.String _val244;
-                for (int _i245 = 0; _i245 < _map242.size; ++_i245)
+                org.apache.thrift.protocol.TMap _map250 = iprot.readMapBegin();
+                struct.settings = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map250.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key251;
+                @org.apache.thrift.annotation.Nullable java.lang.String _val252;
+                for (int _i253 = 0; _i253 < _map250.size; ++_i253)
                 {
-                  _key243 = iprot.readString();
-                  _val244 = iprot.readString();
-                  struct.settings.put(_key243, _val244);
+                  _key251 = iprot.readString();
+                  _val252 = iprot.readString();
+                  struct.settings.put(_key251, _val252);
                 }
                 iprot.readMapEnd();
               }
@@ -381,10 +381,10 @@ public class RightSettingsEntry implements org.apache.thrift.TBase<RightSettings
         oprot.writeFieldBegin(SETTINGS_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING, struct.settings.size()));
-          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter246 : struct.settings.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter254 : struct.settings.entrySet())
           {
-            oprot.writeString(_iter246.getKey());
-            oprot.writeString(_iter246.getValue());
+            oprot.writeString(_iter254.getKey());
+            oprot.writeString(_iter254.getValue());
           }
           oprot.writeMapEnd();
         }
@@ -410,10 +410,10 @@ public class RightSettingsEntry implements org.apache.thrift.TBase<RightSettings
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.settings.size());
-        for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter247 : struct.settings.entrySet())
+        for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter255 : struct.settings.entrySet())
         {
-          oprot.writeString(_iter247.getKey());
-          oprot.writeString(_iter247.getValue());
+          oprot.writeString(_iter255.getKey());
+          oprot.writeString(_iter255.getValue());
         }
       }
     }
@@ -422,15 +422,15 @@ public class RightSettingsEntry implements org.apache.thrift.TBase<RightSettings
     public void read(org.apache.thrift.protocol.TProtocol prot, RightSettingsEntry struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
-        org.apache.thrift.protocol.TMap _map248 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
-        struct.settings = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map248.size);
-        @org.apache.thrift.annotation.Nullable java.lang.String _key249;
-        @org.apache.thrift.annotation.Nullable java.lang.String _val250;
-        for (int _i251 = 0; _i251 < _map248.size; ++_i251)
+        org.apache.thrift.protocol.TMap _map256 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
+        struct.settings = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map256.size);
+        @org.apache.thrift.annotation.Nullable java.lang.String _key257;
+        @org.apache.thrift.annotation.Nullable java.lang.String _val258;
+        for (int _i259 = 0; _i259 < _map256.size; ++_i259)
         {
-          _key249 = iprot.readString();
-          _val250 = iprot.readString();
-          struct.settings.put(_key249, _val250);
+          _key257 = iprot.readString();
+          _val258 = iprot.readString();
+          struct.settings.put(_key257, _val258);
         }
       }
       struct.setSettingsIsSet(true);

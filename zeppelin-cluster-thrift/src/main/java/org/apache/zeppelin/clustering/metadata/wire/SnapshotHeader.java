@@ -965,14 +965,14 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
           case 8: // LIVES
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list300 = iprot.readListBegin();
-                struct.lives = new java.util.ArrayList<Life>(_list300.size);
-                @org.apache.thrift.annotation.Nullable Life _elem301;
-                for (int _i302 = 0; _i302 < _list300.size; ++_i302)
+                org.apache.thrift.protocol.TList _list308 = iprot.readListBegin();
+                struct.lives = new java.util.ArrayList<Life>(_list308.size);
+                @org.apache.thrift.annotation.Nullable Life _elem309;
+                for (int _i310 = 0; _i310 < _list308.size; ++_i310)
                 {
-                  _elem301 = new Life();
-                  _elem301.read(iprot);
-                  struct.lives.add(_elem301);
+                  _elem309 = new Life();
+                  _elem309.read(iprot);
+                  struct.lives.add(_elem309);
                 }
                 iprot.readListEnd();
               }
@@ -1045,9 +1045,9 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
           oprot.writeFieldBegin(LIVES_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.lives.size()));
-            for (Life _iter303 : struct.lives)
+            for (Life _iter311 : struct.lives)
             {
-              _iter303.write(oprot);
+              _iter311.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1092,9 +1092,9 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
       if (struct.isSetLives()) {
         {
           oprot.writeI32(struct.lives.size());
-          for (Life _iter304 : struct.lives)
+          for (Life _iter312 : struct.lives)
           {
-            _iter304.write(oprot);
+            _iter312.write(oprot);
           }
         }
       }
@@ -1122,14 +1122,14 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
       }
       if (incoming.get(1)) {
         {
-          org.apache.thrift.protocol.TList _list305 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.lives = new java.util.ArrayList<Life>(_list305.size);
-          @org.apache.thrift.annotation.Nullable Life _elem306;
-          for (int _i307 = 0; _i307 < _list305.size; ++_i307)
+          org.apache.thrift.protocol.TList _list313 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.lives = new java.util.ArrayList<Life>(_list313.size);
+          @org.apache.thrift.annotation.Nullable Life _elem314;
+          for (int _i315 = 0; _i315 < _list313.size; ++_i315)
           {
-            _elem306 = new Life();
-            _elem306.read(iprot);
-            struct.lives.add(_elem306);
+            _elem314 = new Life();
+            _elem314.read(iprot);
+            struct.lives.add(_elem314);
           }
         }
         struct.setLivesIsSet(true);

@@ -933,13 +933,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           case 6: // ACTOR
             if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
               {
-                org.apache.thrift.protocol.TSet _set252 = iprot.readSetBegin();
-                struct.actor = new java.util.HashSet<java.lang.String>(2*_set252.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem253;
-                for (int _i254 = 0; _i254 < _set252.size; ++_i254)
+                org.apache.thrift.protocol.TSet _set260 = iprot.readSetBegin();
+                struct.actor = new java.util.HashSet<java.lang.String>(2*_set260.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem261;
+                for (int _i262 = 0; _i262 < _set260.size; ++_i262)
                 {
-                  _elem253 = iprot.readString();
-                  struct.actor.add(_elem253);
+                  _elem261 = iprot.readString();
+                  struct.actor.add(_elem261);
                 }
                 iprot.readSetEnd();
               }
@@ -1006,9 +1006,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           oprot.writeFieldBegin(ACTOR_FIELD_DESC);
           {
             oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.actor.size()));
-            for (java.lang.String _iter255 : struct.actor)
+            for (java.lang.String _iter263 : struct.actor)
             {
-              oprot.writeString(_iter255);
+              oprot.writeString(_iter263);
             }
             oprot.writeSetEnd();
           }
@@ -1069,9 +1069,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       if (struct.isSetActor()) {
         {
           oprot.writeI32(struct.actor.size());
-          for (java.lang.String _iter256 : struct.actor)
+          for (java.lang.String _iter264 : struct.actor)
           {
-            oprot.writeString(_iter256);
+            oprot.writeString(_iter264);
           }
         }
       }
@@ -1102,13 +1102,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       }
       if (incoming.get(3)) {
         {
-          org.apache.thrift.protocol.TSet _set257 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.actor = new java.util.HashSet<java.lang.String>(2*_set257.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem258;
-          for (int _i259 = 0; _i259 < _set257.size; ++_i259)
+          org.apache.thrift.protocol.TSet _set265 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.actor = new java.util.HashSet<java.lang.String>(2*_set265.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem266;
+          for (int _i267 = 0; _i267 < _set265.size; ++_i267)
           {
-            _elem258 = iprot.readString();
-            struct.actor.add(_elem258);
+            _elem266 = iprot.readString();
+            struct.actor.add(_elem266);
           }
         }
         struct.setActorIsSet(true);

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.interpreters.LaunchedProcess;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
+import org.apache.zeppelin.clustering.login.UserMarks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,6 +89,23 @@ public final class ProcessIdentity {
                     .filter(group -> texts(handle, "environ").contains(mark))
                     .ifPresent(group -> launched.add(new LaunchedProcess(handle.pid(), group))));
     return launched;
+  }
+
+  /**
+   * The programs with one of these {@link UserMarks} that come from a launch of this server. Those
+   * of other accounts are not visible.
+   */
+  static List<ProcessHandle> marked(String serverId, Set<String> marks) {
+    return ProcessHandle.allProcesses()
+        .filter(handle -> !handle.equals(ProcessHandle.current()))
+        .filter(
+            handle -> {
+              List<String> environment = texts(handle, "environ");
+              return environment.contains(LAUNCHED_BY + "=" + serverId)
+                  && marks.stream()
+                      .anyMatch(mark -> environment.contains(UserMarks.VARIABLE + "=" + mark));
+            })
+        .collect(Collectors.toList());
   }
 
   /**

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -49,6 +50,15 @@ final class ProcessTermination {
       }
     }
     children.stream().filter(ProcessHandle::isAlive).forEach(ProcessTermination::kill);
+  }
+
+  /** Sends SIGTERM to all at once, and SIGKILL to those that do not end. */
+  static void terminateAll(Collection<ProcessHandle> processes) {
+    processes.forEach(ProcessHandle::destroy);
+    completes(
+        CompletableFuture.allOf(
+            processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new)));
+    processes.forEach(ProcessTermination::kill);
   }
 
   /** Sends SIGKILL to a process and its children. Does not wait. */

@@ -30,6 +30,7 @@ import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.login.UserMarks;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -131,6 +132,11 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     Map<String, String> overrides =
         new HashMap<>(directory.overrides(setting, request.properties()));
     confined.ifPresent(value -> overrides.put(ConfinedLaunches.VARIABLE, value.toString()));
+    if (confinement.hasLogins()) {
+      overrides.put(
+          UserMarks.VARIABLE,
+          UserMarks.ofProcess(request.userName(), setting.getId(), group.getId(), epoch));
+    }
     Properties properties = new Properties();
     properties.putAll(request.properties());
     // The path of the interpreter's libraries is this server's, not that of the requesting server.
