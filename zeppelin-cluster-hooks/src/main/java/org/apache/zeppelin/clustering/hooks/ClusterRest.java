@@ -40,7 +40,7 @@ public interface ClusterRest {
 
   /**
    * True if the module must answer the call, because Zeppelin would answer with the data of one
-   * server only.
+   * server only, or must check the user's right first.
    *
    * @param path the part after {@code /api/}, still URL-encoded
    */
@@ -56,7 +56,7 @@ public interface ClusterRest {
   /** Zeppelin's {@code ContainerRequestFilter} for content types, if it has one. */
   Optional<Object> contentTypeFilter();
 
-  /** Answers a call for which {@link #answersFor} is true. */
+  /** Answers a call for which {@link #answersFor} is true; null leaves it to Zeppelin. */
   Answer answerFor(Call call, Asker asker);
 
   /**

@@ -265,7 +265,7 @@ public final class NoteRequests {
   }
 
   /** A call that restarts an interpreter for one note. */
-  private static boolean restart(String[] parts) {
+  static boolean restart(String[] parts) {
     return parts.length == 4
         && parts[0].equals("interpreter")
         && parts[1].equals("setting")

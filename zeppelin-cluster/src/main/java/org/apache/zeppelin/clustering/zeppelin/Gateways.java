@@ -33,6 +33,7 @@ import org.apache.zeppelin.clustering.web.DepartedUsers;
 import org.apache.zeppelin.clustering.web.HealthReport;
 import org.apache.zeppelin.clustering.web.HistoryRequests;
 import org.apache.zeppelin.clustering.web.HomeRequests;
+import org.apache.zeppelin.clustering.web.LaunchRights;
 import org.apache.zeppelin.clustering.web.LogRequests;
 import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.web.OutsideRequests;
@@ -169,6 +170,7 @@ final class Gateways implements AutoCloseable {
     DepartedUsers departed = departedUsers();
     StoredCredentials credentials =
         new StoredCredentials(() -> joined.present().map(it -> it.access().sharedCredentials()));
+    Rights administrators = new Rights(services.stricter()::adminRoles);
     this.rest =
         new RestGateway(
             new RestAnswers(
@@ -226,8 +228,9 @@ final class Gateways implements AutoCloseable {
                     rights::allowed,
                     ownsAll,
                     audit::noteRestored),
-                new Rights(services.stricter()::adminRoles),
+                administrators,
                 settings.securityWarning().orElse("")),
+            new LaunchRights(administrators, settings.config().get(Settings.INTERPRETER_CONFINE)),
             new RequestBodies(
                 settings.config().get(Settings.IMPORT_MAX_BYTES),
                 settings.config().get(Settings.RUNS_PARAMETERS_MAX_BYTES),

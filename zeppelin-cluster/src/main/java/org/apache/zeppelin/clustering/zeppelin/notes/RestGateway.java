@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.web.ClientSessions;
+import org.apache.zeppelin.clustering.web.LaunchRights;
 import org.apache.zeppelin.clustering.web.NoteRename;
 import org.apache.zeppelin.clustering.web.NoteRequests;
 import org.apache.zeppelin.clustering.web.RequestBodies;
@@ -56,6 +57,7 @@ public final class RestGateway implements ClusterRest {
           + " restart all servers";
 
   private final RestAnswers answers;
+  private final LaunchRights launches;
   private final RequestBodies bodies;
   private final Supplier<OpenNotes> notes;
   private final Supplier<RunCoordinator> runs;
@@ -107,6 +109,7 @@ public final class RestGateway implements ClusterRest {
    */
   public RestGateway(
       RestAnswers answers,
+      LaunchRights launches,
       RequestBodies bodies,
       ClientSessions sessions,
       Supplier<OpenNotes> notes,
@@ -131,6 +134,7 @@ public final class RestGateway implements ClusterRest {
     this.handled = handled;
     this.contexts = contexts;
     this.answers = answers;
+    this.launches = launches;
     this.bodies = bodies;
     this.notes = notes;
     this.runs = runs;
@@ -238,7 +242,9 @@ public final class RestGateway implements ClusterRest {
 
   @Override
   public boolean answersFor(String method, String path) {
-    return ClientSessions.concerns(path) || changesRepositories(method, path);
+    return ClientSessions.concerns(path)
+        || changesRepositories(method, path)
+        || launches.reserves(method, path);
   }
 
   /** True for changes on Zeppelin's page of notebook repositories. */
@@ -248,6 +254,9 @@ public final class RestGateway implements ClusterRest {
 
   @Override
   public Answer answerFor(Call call, Asker asker) {
+    if (launches.reserves(call.method(), call.path())) {
+      return launches.refusal(asker).orElse(null);
+    }
     return ClientSessions.concerns(call.path())
         ? sessions.answer(call, asker)
         : answer(409, "CONFLICT", ONE_STORAGE);
