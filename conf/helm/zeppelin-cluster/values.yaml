@@ -109,6 +109,7 @@ nodeSelector: {}
 tolerations: []
 # Empty: the servers prefer different nodes.
 affinity: {}
-# Further volumes, such as for a key store.
+# Further volumes, such as for a key store. Paragraphs can read /etc, /usr and /tmp, so mount a secret
+# elsewhere, such as at /var/lib/zeppelin-keys.
 volumes: []
 volumeMounts: []

@@ -63,6 +63,7 @@ timeoutSeconds: 5
 {{/*
 zeppelin-site.xml. A change restarts the pods, so nothing here may depend on the number of replicas.
 Zeppelin's own files are inside the directory of the cluster: a removed server leaves all behind.
+The drain file is where no paragraph can create it, and where it ends with its container.
 */}}
 {{- define "zeppelin-cluster.site" -}}
 {{- $own := dict
@@ -70,9 +71,9 @@ Zeppelin's own files are inside the directory of the cluster: a removed server l
   "zeppelin.cluster.server" ""
   "zeppelin.cluster.service.port" 7000
   "zeppelin.cluster.bind" "0.0.0.0"
-  "zeppelin.cluster.members.file" "/etc/zeppelin-cluster/members"
-  "zeppelin.cluster.secret.file" "/etc/zeppelin-cluster-secret/secret"
-  "zeppelin.cluster.drain.file" "/tmp/zeppelin-cluster-drain"
+  "zeppelin.cluster.members.file" "/var/lib/zeppelin-config/members"
+  "zeppelin.cluster.secret.file" "/var/lib/zeppelin-secrets/secret"
+  "zeppelin.cluster.drain.file" "/opt/zeppelin/run/drain"
   "zeppelin.cluster.drain.wait.ms" (mul .Values.drainSeconds 1000)
   "zeppelin.cluster.dir" "/data/server"
   "zeppelin.cluster.backup.dir" (ternary "/backup" "" .Values.backup.enabled)

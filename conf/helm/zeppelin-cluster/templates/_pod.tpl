@@ -68,7 +68,7 @@ spec:
         - {name: {{ $name }}, value: {{ quote $value }}}
         {{- end }}
         {{- end }}
-        {{- $options := "-Djava.security.properties=/etc/zeppelin-cluster/java.security" }}
+        {{- $options := "-Djava.security.properties=/var/lib/zeppelin-config/java.security" }}
         {{- if (.Values.audit).enabled }}
         {{- $options = cat $options "-Dzeppelin.audit.logger=DEBUG,audit -Dzeppelin.audit.file=/data/audit.log" }}
         {{- end }}
@@ -110,8 +110,8 @@ spec:
           exec:
             command:
               - sh
-              - /etc/zeppelin-cluster/pre-stop.sh
-              - /tmp/zeppelin-cluster-drain
+              - /var/lib/zeppelin-config/pre-stop.sh
+              - /opt/zeppelin/run/drain
               - {{ if .Values.launcher.enabled }}stay{{ else }}restart{{ end }}
       {{- end }}
       {{- $resources := deepCopy (.Values.resources | default dict) }}
@@ -129,10 +129,11 @@ spec:
         {{- if .Values.backup.enabled }}
         - {name: backup, mountPath: /backup}
         {{- end }}
+        # Not below /etc, which paragraphs can read: the settings can have passwords too.
         # The kubelet updates the list of members only in a mount without subPath.
-        - {name: config, mountPath: /etc/zeppelin-cluster}
+        - {name: config, mountPath: /var/lib/zeppelin-config}
         - {name: config, mountPath: /opt/zeppelin/conf/zeppelin-site.xml, subPath: zeppelin-site.xml}
-        - {name: secret, mountPath: /etc/zeppelin-cluster-secret}
+        - {name: secret, mountPath: /var/lib/zeppelin-secrets}
         {{- if .Values.shiroSecret }}
         - {name: shiro, mountPath: /opt/zeppelin/conf/shiro.ini, subPath: shiro.ini}
         {{- end }}

@@ -47,6 +47,14 @@ public class ChartIT {
   }
 
   @Test
+  public void noFileOfTheChartIsWhereParagraphsCanRead() throws Exception {
+    String objects = render("shiroSecret=logins");
+    assertFalse(objects, objects.matches("(?s).*(: |- |=|>)/(etc|usr|tmp)/.*"));
+    assertTrue(objects, objects.contains("mountPath: /var/lib/zeppelin-secrets}"));
+    assertTrue(objects, objects.contains("<value>/var/lib/zeppelin-secrets/secret<"));
+  }
+
+  @Test
   public void badValuesAreRefusedByName() {
     Map.of(
             "image=", "Set image to",

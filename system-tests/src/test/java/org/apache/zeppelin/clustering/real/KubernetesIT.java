@@ -128,10 +128,10 @@ public class KubernetesIT {
   @Test
   public void aParagraphIsConfined() throws Exception {
     requireInstallation();
-    String secret = node.type("kubectl exec zeppelin-0 -- cat /etc/zeppelin-cluster-secret/secret");
+    String secret = node.type("kubectl exec zeppelin-0 -- cat /var/lib/zeppelin-secrets/secret");
     String note = NOTES.values().iterator().next();
     String read =
-        "id -u; cat /etc/zeppelin-cluster-secret/secret /opt/zeppelin/conf/shiro.ini;"
+        "id -u; cat /var/lib/zeppelin-secrets/secret /opt/zeppelin/conf/shiro.ini;"
             + (" grep -raho " + note + " /data /backup; true");
 
     String said = ann.run(2, "%sample sh " + read).success();

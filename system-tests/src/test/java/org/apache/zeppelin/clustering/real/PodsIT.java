@@ -268,7 +268,7 @@ public class PodsIT {
     assertEquals(
         "/tmp/local-repo/zeppelin-cluster.process",
         run(1, "kept", "sh find /opt /tmp -name 'zeppelin-cluster*'"));
-    String secret = node.type("kubectl exec zeppelin-0 -- cat /etc/zeppelin-cluster-secret/secret");
+    String secret = node.type("kubectl exec zeppelin-0 -- cat /var/lib/zeppelin-secrets/secret");
     JsonObject pod = awaitPod("kept");
     assertFalse(pod.toString().contains(secret) || pod.toString().contains("secretName"));
 
