@@ -20,11 +20,11 @@ COPY lib /opt/zeppelin-cluster/lib
 COPY conf/log4j-audit.properties /opt/zeppelin-cluster/conf/
 COPY conf/docker/adapt.sh /opt/zeppelin-cluster/conf/docker/
 # COPY keeps the modes that the umask has given the unpacked files. The volume of the cluster gets
-# the owner of its directory.
+# the owner of its directory. Paragraphs could read a backup in /tmp, so backups have a directory too.
 RUN chmod -R a+rX /opt/zeppelin-cluster \
   && /opt/zeppelin-cluster/bin/install.sh /opt/zeppelin \
   && bash /opt/zeppelin-cluster/conf/docker/adapt.sh /opt/zeppelin \
-  && install -d -o 1000 -g 0 -m 770 /opt/zeppelin/cluster
+  && install -d -o 1000 -g 0 -m 770 /opt/zeppelin/cluster /var/lib/zeppelin-backups
 USER 1000
 
 # Metadata, notes and logins of the cluster.

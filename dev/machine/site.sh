@@ -67,8 +67,8 @@ add() {
   {
     program systemctl \
       'exec nsenter --target="$(cat /run/systemd.pid)" --mount --pid --root --wd /usr/bin/systemctl "$@"'
-    # What the manual asks for in the editor.
-    program vi 'sed -i "/^ExecStop=.* drain /s|\$| --login /home/zeppelin/.zeppelin-login|" "$1"'
+    # The drop-in has the user and the paths of these machines.
+    program vi :
     # The machine has the /usr of the host, which must not change. The test does the reboot.
     program apt-get :
     program shutdown 'touch "/shared/reboot-$(hostname)"'

@@ -256,6 +256,17 @@ service ClusterService extends ClusterManagerService.ClusterManagerService {
       throws (1: ClusterManagerService.UnavailableException unavailable),
 
   /**
+   * The JSON that an administrator gets for a call to /api/cluster/PATH. Only for drains and backups.
+   * The command line calls this with the secret or key of a server. Since release 0.7.0.
+   *
+   * @param method as in HTTP
+   * @param path decoded
+   * @param body JSON; can be empty
+   */
+  string administer(1: string method, 2: string path, 3: string body)
+      throws (1: ClusterManagerService.UnavailableException unavailable),
+
+  /**
    * Shows a text to all users whose browsers are connected to the called server, and to those who
    * connect later. Returns the number of browsers that are connected. Does nothing if the called
    * server has the same or a newer notice.

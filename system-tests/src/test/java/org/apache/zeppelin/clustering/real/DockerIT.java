@@ -239,7 +239,7 @@ public class DockerIT {
     String secret = type("cat secret").success().strip();
     String read =
         "id -u; cat /run/secrets/* /opt/zeppelin/conf/shiro.ini"
-            + " /opt/zeppelin/.zeppelin-login; grep -raho "
+            + " /var/lib/zeppelin-secrets/login; grep -raho "
             + treasure
             + " /opt/zeppelin/cluster; true";
     String said = bob.run(2, "%sample sh " + read).success();

@@ -19,6 +19,7 @@ import org.junit.runners.Suite.SuiteClasses;
 @RunWith(SuiteOfCases.class)
 @SuiteClasses({
   LockOutCases.class,
+  AdministratorCases.class,
   PersonalCases.class,
   ClientAddressCases.class,
   UserCases.class,

@@ -39,7 +39,7 @@ abstract class DiagnosisCommand extends ClusterCommand {
   final int run(ClusterClient client) throws CommandException, InterruptedException {
     if (home != null) {
       try (LocalConnection local = LocalConnection.open(new ZeppelinJvm(home))) {
-        return show(client.reading(local));
+        return show(local.inspecting(client));
       }
     }
     try {
@@ -48,7 +48,7 @@ abstract class DiagnosisCommand extends ClusterCommand {
       try (LocalConnection local = substitute(failure).orElseThrow(() -> failure)) {
         err().println("This is the answer of " + local.id() + ", the server on this machine.");
         err().flush();
-        return show(client.reading(local));
+        return show(local.inspecting(client));
       }
     }
   }
@@ -67,7 +67,7 @@ abstract class DiagnosisCommand extends ClusterCommand {
     LocalConnection local = null;
     try {
       local = LocalConnection.open(zeppelin.get());
-      boolean outage = !local.get("status").get("body").get("majority").isTrue();
+      boolean outage = !local.inspect("status").get("body").get("majority").isTrue();
       boolean lacksLogin =
           failure.exitStatus() == ExitStatus.NOT_PERMITTED && !connection.hasLogin();
       if (outage || (lacksLogin && connection.urls().stream().anyMatch(local::isAt))) {

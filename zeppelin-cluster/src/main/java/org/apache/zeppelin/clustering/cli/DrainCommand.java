@@ -40,8 +40,8 @@ final class DrainCommand extends ClusterCommand {
       names = "--local",
       paramLabel = "ZEPPELIN_HOME",
       description =
-          "instead of SERVER: the server on this machine. Its settings give its name, and the"
-              + " defaults of --url and --ca")
+          "instead of SERVER: the server on this machine. This needs no login; run it as"
+              + " Zeppelin's user. Its settings give the defaults of --url and --ca")
   private Path home;
 
   @Option(
@@ -65,6 +65,9 @@ final class DrainCommand extends ClusterCommand {
       description = "maximum time for --wait (default: ${DEFAULT-VALUE})")
   private long timeoutSeconds;
 
+  /** True if the web port would ask for a login that the user has not given. */
+  private boolean usesServicePort;
+
   @Override
   void prepare(ConnectionOptions options) throws CommandException, InterruptedException {
     if ((server == null) == (home == null)) {
@@ -74,6 +77,7 @@ final class DrainCommand extends ClusterCommand {
       Json local = localServer();
       server = local.get("id").text();
       if (!given("--url")) {
+        usesServicePort = local.get("logins").isTrue() && !options.hasLogin();
         options.useUrls(texts(local.get("urls")));
         options.trust(texts(local.get("certificates")));
       }
@@ -104,6 +108,15 @@ final class DrainCommand extends ClusterCommand {
 
   @Override
   int run(ClusterClient client) throws CommandException, InterruptedException {
+    if (!usesServicePort) {
+      return drain(client);
+    }
+    try (LocalConnection local = LocalConnection.open(new ZeppelinJvm(home))) {
+      return drain(local.administering(client));
+    }
+  }
+
+  private int drain(ClusterClient client) throws CommandException, InterruptedException {
     String id = serverId(client, server);
     client.post(
         "servers/" + ClusterClient.encode(id) + "/drain",

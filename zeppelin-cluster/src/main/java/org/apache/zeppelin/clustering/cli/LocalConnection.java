@@ -17,7 +17,7 @@ import org.apache.zeppelin.clustering.cli.client.Json;
 import org.apache.zeppelin.clustering.zeppelin.doctor.ServiceRelay;
 
 /** Asks the server on this machine through a {@link ServiceRelay}. Not thread safe. */
-final class LocalConnection implements ClusterClient.Source, AutoCloseable {
+final class LocalConnection implements AutoCloseable {
 
   private Process relay;
   private BufferedReader answers;
@@ -74,14 +74,29 @@ final class LocalConnection implements ClusterClient.Source, AutoCloseable {
     }
   }
 
-  @Override
-  public Json get(String path) throws CommandException {
+  /** Returns a client that only reads, and needs no majority. */
+  ClusterClient inspecting(ClusterClient client) {
+    return client.through((method, path, body, timeout) -> inspect(path));
+  }
+
+  /** Returns a client for drains and backups. */
+  ClusterClient administering(ClusterClient client) {
+    return client.through(
+        (method, path, body, timeout) ->
+            ask(String.join(" ", method, path, Long.toString(timeout.toSeconds()), body)));
+  }
+
+  Json inspect(String path) throws CommandException {
     if (path.equals("servers")) {
       // The status has the same list, and needs no majority.
-      Json status = get("status");
+      Json status = ask("status");
       return status.with("body", status.get("body").get("servers"));
     }
-    new PrintStream(relay.getOutputStream(), true, StandardCharsets.UTF_8).println(path);
+    return ask(path);
+  }
+
+  private Json ask(String request) throws CommandException {
+    new PrintStream(relay.getOutputStream(), true, StandardCharsets.UTF_8).println(request);
     Json answer;
     try {
       answer = next();

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.cli;
 
+import java.nio.file.Path;
 import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** A command that changes one member of the cluster with a single request. */
@@ -25,10 +27,35 @@ abstract class ServerCommand extends ClusterCommand {
 
   /** Cancels the drain of a server. */
   @Command(name = "undrain", description = "Cancels 'drain': the server accepts work again.")
-  static final class Undrain extends ServerCommand {
+  static final class Undrain extends ClusterCommand {
+
+    @Parameters(paramLabel = "SERVER", arity = "0..1", description = "host:port, or only the host")
+    private String server;
+
+    @Option(
+        names = "--local",
+        paramLabel = "ZEPPELIN_HOME",
+        description =
+            "instead of SERVER and --url: the server on this machine. This needs no login; run it as Zeppelin's user")
+    private Path home;
 
     @Override
-    void change(ClusterClient client, String id) throws CommandException, InterruptedException {
+    int run(ClusterClient client) throws CommandException, InterruptedException {
+      if ((server == null) == (home == null)) {
+        throw new CommandException(ExitStatus.USAGE, "Give either SERVER or --local ZEPPELIN_HOME");
+      }
+      if (home == null) {
+        undrain(client, serverId(client, server));
+      } else {
+        try (LocalConnection local = LocalConnection.open(new ZeppelinJvm(home))) {
+          undrain(local.administering(client), local.id());
+        }
+      }
+      return ExitStatus.OK;
+    }
+
+    private void undrain(ClusterClient client, String id)
+        throws CommandException, InterruptedException {
       client.delete("servers/" + ClusterClient.encode(id) + "/drain");
       say(id + " accepts work again.");
     }

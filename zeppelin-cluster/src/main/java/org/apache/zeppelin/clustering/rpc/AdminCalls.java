@@ -11,5 +11,7 @@ public interface AdminCalls {
 
   String inspect(String path, String query) throws TException;
 
+  String administer(String method, String path, String body) throws TException;
+
   int showNotice(String text, long sinceMillis) throws TException;
 }

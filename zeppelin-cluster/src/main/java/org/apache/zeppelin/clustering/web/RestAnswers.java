@@ -33,6 +33,8 @@ public final class RestAnswers {
   private static final int MAX_PATH_BYTES = Table.MAX_KEY_BYTES;
 
   private static final String INSPECTED = "status|events|(servers|processes)/.+/log";
+  private static final String ADMINISTERED =
+      "GET servers|(POST|DELETE) servers/[^/]+/drain|POST backup";
 
   /** The service port has admitted this caller. */
   private static final Asker KEY_OWNER =
@@ -198,6 +200,13 @@ public final class RestAnswers {
             ? answer("GET", path, query, new byte[0], KEY_OWNER)
             : Outcome.forbidden("Only the status, the events and logs need no login").answer();
     return new String(answer.body(), StandardCharsets.UTF_8);
+  }
+
+  /** Answers a call for a drain or a backup, for a caller of the service port. */
+  public Answer administer(String method, String path, byte[] content) {
+    return (method + " " + path).matches(ADMINISTERED)
+        ? answer(method, path, "", content, KEY_OWNER)
+        : Outcome.forbidden("Only drains and backups need no login").answer();
   }
 
   /**

@@ -1,18 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
+import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.logs.LogFiles;
 import org.apache.zeppelin.clustering.rpc.AdminCalls;
 import org.apache.zeppelin.clustering.rpc.wire.LogPart;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.web.Notices;
+import org.apache.zeppelin.clustering.zeppelin.audit.AuditGateway;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLogs;
+import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 
-/** Reads the status and the logs, and shows notices, at the request of an administrator. */
+/** Answers the calls to the service port that are made at the request of an administrator. */
 final class AdminHandler implements AdminCalls {
 
   /** Zeppelin's start scripts set it for the server and for each interpreter process. */
@@ -27,14 +30,17 @@ final class AdminHandler implements AdminCalls {
   private final ProcessLogs processes;
   private final Notices notices;
   private final Browsers browsers;
-  private final BinaryOperator<String> inspection;
+  private final RestGateway rest;
+  private final AuditGateway audit;
 
   AdminHandler(
       ProcessLogs processes,
       Notices notices,
       Browsers browsers,
-      BinaryOperator<String> inspection) {
-    this.inspection = inspection;
+      RestGateway rest,
+      AuditGateway audit) {
+    this.rest = rest;
+    this.audit = audit;
     this.processes = processes;
     this.notices = notices;
     this.browsers = browsers;
@@ -49,7 +55,15 @@ final class AdminHandler implements AdminCalls {
 
   @Override
   public String inspect(String path, String query) {
-    return inspection.apply(path, query);
+    return rest.inspect(path, query);
+  }
+
+  @Override
+  public String administer(String method, String path, String body) {
+    byte[] content = body.getBytes(StandardCharsets.UTF_8);
+    ClusterRest.Answer answer = rest.administer(method, path, content);
+    audit.administered(method, "cluster/" + path, content, answer.status());
+    return answer.json();
   }
 
   @Override

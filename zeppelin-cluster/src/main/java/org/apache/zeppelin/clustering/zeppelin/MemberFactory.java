@@ -326,7 +326,8 @@ final class MemberFactory {
   }
 
   AdminHandler admin(MemberInterpreters interpreters, Browsers browsers) {
-    return new AdminHandler(interpreters.logs(), gateways.notices, browsers, rest()::inspect);
+    return new AdminHandler(
+        interpreters.logs(), gateways.notices, browsers, rest(), gateways.audit);
   }
 
   Notices notices() {

@@ -162,6 +162,18 @@ public class RestAnswersTest {
     }
   }
 
+  @Test
+  public void theServicePortChangesOnlyDrainsAndBackups() {
+    RestAnswers answers = handlers(Optional.empty());
+    byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
+    assertEquals(200, answers.administer("POST", "backup", body).status());
+    assertEquals(200, answers.administer("DELETE", "servers/a:1/drain", body).status());
+    assertEquals(403, answers.administer("DELETE", "servers/a:1", body).status());
+    for (String path : List.of("tokens", "restore", "lockouts", "servers")) {
+      assertEquals(path, 403, answers.administer("POST", path, body).status());
+    }
+  }
+
   private static Stream<String> all() {
     return Stream.concat(OF_USERS.stream(), OF_ADMINS.stream());
   }

@@ -39,10 +39,10 @@ public final class ClusterClient {
   private final Transport transport;
   private final Optional<Source> source;
 
-  /** Another way to the answers of {@code GET} than the web port. */
+  /** Another way to the answers of one server than the web port. */
   public interface Source {
     /** Returns the JSON that the web port would send. */
-    Json get(String path) throws CommandException;
+    Json send(String method, String path, String body, Duration timeout) throws CommandException;
   }
 
   /**
@@ -64,8 +64,8 @@ public final class ClusterClient {
     return new ClusterClient(List.of(urls.get(0)), transport, source);
   }
 
-  /** Returns a client that reads from the source instead of the URLs. */
-  public ClusterClient reading(Source other) {
+  /** Returns a client that asks the source instead of the URLs. */
+  public ClusterClient through(Source other) {
     return new ClusterClient(urls, transport, Optional.of(other));
   }
 
@@ -104,8 +104,7 @@ public final class ClusterClient {
    */
   public Answer get(String path) throws CommandException, InterruptedException {
     if (source.isPresent()) {
-      Json frame = source.get().get(path);
-      return answer(status(frame.get("status").text().equals("OK") ? 200 : 400, frame), frame);
+      return answer(source.get().send("GET", path, "", READ_TIMEOUT));
     }
     List<String> failures = new ArrayList<>();
     HttpResponse<String> unavailable = null;
@@ -197,6 +196,9 @@ public final class ClusterClient {
 
   private Answer act(String method, String path, String body, Duration timeout, List<URI> servers)
       throws CommandException, InterruptedException {
+    if (source.isPresent()) {
+      return answer(source.get().send(method, path, body, timeout));
+    }
     List<String> failures = new ArrayList<>();
     for (URI server : servers) {
       try {
@@ -283,6 +285,10 @@ public final class ClusterClient {
             ? ""
             : "The request may have been executed. ")
         + ON_A_SERVER;
+  }
+
+  private static Answer answer(Json frame) throws CommandException {
+    return answer(status(frame.get("status").text().equals("OK") ? 200 : 400, frame), frame);
   }
 
   private static Answer answer(int status, Json frame) throws CommandException {

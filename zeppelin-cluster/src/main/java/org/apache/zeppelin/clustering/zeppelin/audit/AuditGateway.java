@@ -191,6 +191,19 @@ public final class AuditGateway implements ClusterAudit, HttpChannel.Listener {
     }
   }
 
+  /**
+   * Called after a call of the command line to the service port, which has no user.
+   *
+   * @param path after {@code /api/}
+   */
+  public void administered(String method, String path, byte[] body, int status) {
+    if (log.isOn()) {
+      CallAudit call = new CallAudit(log, method, path, Map.of(), null);
+      call.passed(path, null, body);
+      call.answered(status, status == 503);
+    }
+  }
+
   /** Called on the note's owner before it runs the note for its schedule. */
   public void scheduledRun(String noteId) {
     if (log.isOn()) {

@@ -29,8 +29,8 @@ public final class LocalServer {
   private LocalServer() {}
 
   /**
-   * Prints JSON in the last line: {@code id}, {@code urls} and {@code certificates} (DER in
-   * Base64), or {@code problem}.
+   * Prints JSON in the last line: {@code id}, {@code logins}, {@code urls} and {@code certificates}
+   * (DER in Base64), or {@code problem}.
    */
   public static void main(String[] arguments) {
     PrintStream out = System.out;
@@ -49,6 +49,7 @@ public final class LocalServer {
       String id = ClusterAddress.read(new SettingReader(zeppelin), Path.of("")).self();
       return Map.of(
           "id", id,
+          "logins", !zeppelin.getShiroPath().isBlank(),
           "urls", urls(zeppelin, Membership.host(id)),
           "certificates", certificates(zeppelin));
     } catch (IOException | GeneralSecurityException e) {

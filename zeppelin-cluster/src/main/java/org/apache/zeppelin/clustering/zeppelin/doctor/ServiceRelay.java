@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -34,9 +35,12 @@ public final class ServiceRelay {
   private ServiceRelay() {}
 
   /**
-   * Prints a line of JSON with the server's {@code id} and web {@code port}. Then reads paths below
-   * {@code /api/cluster/} from the standard input, and prints a line with the answer to each. Any
-   * line can have a {@code problem} instead.
+   * Prints a line of JSON with the server's {@code id} and web {@code port}. Then reads requests
+   * from the standard input, and prints a line with the answer to each. Any line can have a {@code
+   * problem} instead.
+   *
+   * <p>A request is a line with an encoded path below {@code /api/cluster/} to inspect, or with
+   * {@code METHOD PATH SECONDS BODY} to administer. The seconds limit the wait.
    */
   public static void main(String[] arguments) throws IOException {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
@@ -65,20 +69,26 @@ public final class ServiceRelay {
     try (RpcClients clients = new RpcClients(settings.config(), sockets, System::nanoTime)) {
       out.println(GSON.toJson(Map.of("id", settings.self(), "port", settings.webPort())));
       for (String line = in.readLine(); line != null; line = in.readLine()) {
-        out.println(ask(clients, settings, URI.create("/" + line)));
+        out.println(ask(clients, settings, line.split(" ", 4)));
       }
     }
   }
 
-  private static String ask(RpcClients clients, ClusterSettings settings, URI request) {
+  private static String ask(RpcClients clients, ClusterSettings settings, String[] words) {
+    boolean inspects = words.length == 1;
+    URI request = URI.create("/" + words[inspects ? 0 : 1]);
     String path = request.getPath().substring(1);
     String query = Objects.requireNonNullElse(request.getRawQuery(), "");
+    String host = settings.ownHost();
+    int port = settings.servicePort();
     try {
-      return clients.callIdempotent(
-          settings.ownHost(),
-          settings.servicePort(),
-          ANSWER_MILLIS,
-          server -> server.inspect(path, query));
+      if (inspects) {
+        return clients.callIdempotent(
+            host, port, ANSWER_MILLIS, server -> server.inspect(path, query));
+      }
+      long millis = Duration.ofSeconds(Long.parseLong(words[2])).toMillis();
+      return clients.call(
+          host, port, millis, server -> server.administer(words[0], path, words[3]));
     } catch (TException e) {
       return problem(
           "Cannot ask "

@@ -166,6 +166,11 @@ public final class RestGateway implements ClusterRest {
     return answers.inspect(path, query);
   }
 
+  /** See {@link RestAnswers#administer}. */
+  public Answer administer(String method, String path, byte[] body) {
+    return answers.administer(method, path, body);
+  }
+
   @Override
   public Optional<Answer> fileWithoutLogin(String path) throws IOException {
     return ready.getAsBoolean() ? Optional.empty() : answers.file(path);
