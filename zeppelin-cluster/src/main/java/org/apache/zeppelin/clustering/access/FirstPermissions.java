@@ -69,24 +69,32 @@ public final class FirstPermissions {
         Suppliers.memoize(() -> view.rows(Schema.LAST_PERMISSIONS).size() >= REMEMBERED);
   }
 
-/**
- * @param creator empty for the anonymous user
- * @param isPublic the setting {@code zeppelin.notebook.public}
- */
-public static Permission ofCreator(Optional<String> creator, boolean isPublic) {
-  return creator.map(user -> isPublic ? Permission.PUBLIC.with(Kind.OWNERS, Set.of(user)) : Permission.privateTo(user)).orElse(Permission.PUBLIC);
-}
+  /**
+   * @param creator empty for the anonymous user
+   * @param isPublic the setting {@code zeppelin.notebook.public}
+   */
+  public static Permission ofCreator(Optional<String> creator, boolean isPublic) {
+    return creator
+        .map(
+            user ->
+                isPublic
+                    ? Permission.PUBLIC.with(Kind.OWNERS, Set.of(user))
+                    : Permission.privateTo(user))
+        .orElse(Permission.PUBLIC);
+  }
 
-/**
- * A clone has no reader that its original lacks. The other parameters are those of {@link #ofCreator}.
- *
- * @param ofVersion true if the text is from the past, which can have fewer readers than the note
- */
-public static Permission ofClone(Permission original, boolean ofVersion, Optional<String> creator, boolean isPublic) {
-  return original.isOpenToAll() && !ofVersion
-      ? ofCreator(creator, isPublic)
-      : creator.map(Permission::privateTo).orElse(original);
-}
+  /**
+   * A clone has no reader that its original lacks. The other parameters are those of {@link
+   * #ofCreator}.
+   *
+   * @param ofVersion true if the text is from the past, which can have fewer readers than the note
+   */
+  public static Permission ofClone(
+      Permission original, boolean ofVersion, Optional<String> creator, boolean isPublic) {
+    return original.isOpenToAll() && !ofVersion
+        ? ofCreator(creator, isPublic)
+        : creator.map(Permission::privateTo).orElse(original);
+  }
 
   /** The lock of a second text of a note. An administrator's entry for that note ends it. */
   public static Permission lockedLike(String original) {
@@ -127,34 +135,34 @@ public static Permission ofClone(Permission original, boolean ofVersion, Optiona
         file.of(noteId, Permission.PUBLIC));
   }
 
-/** As {@link #atReload}, for a file in the copy whose note is not in the tree. */
-public Permission ofCopiedFile(String noteId, FormerPermissions file, boolean hadPermissions) {
-  if (mayBeLeftBehind(noteId)) {
-    // The permissions that wait for the repaired file are not those of any other file.
-    return withLogins(hadPermissions ? LOCKED : ofPresent(noteId).orElseThrow());
+  /** As {@link #atReload}, for a file in the copy whose note is not in the tree. */
+  public Permission ofCopiedFile(String noteId, FormerPermissions file, boolean hadPermissions) {
+    if (mayBeLeftBehind(noteId)) {
+      // The permissions that wait for the repaired file are not those of any other file.
+      return withLogins(hadPermissions ? LOCKED : ofPresent(noteId).orElseThrow());
+    }
+    return withLogins(afterCrash(noteId, atReload(noteId, file, hadPermissions)));
   }
-  return withLogins(afterCrash(noteId, atReload(noteId, file, hadPermissions)));
-}
 
-/**
- * The text of a file becomes a second note, because its original has another one.
- *
- * @param locked true if the file can be more private than the original
- */
-public Permission ofSecondText(String noteId, String original, boolean locked) {
-  Permission ofOriginal = ofPresent(original).filter(any -> !locked).orElse(lockedLike(original));
-  // The same text gets the same id, so this can be a removed note that began with it.
-  return withLogins(afterCrash(noteId, ofRemoved(noteId).orElse(ofOriginal)));
-}
+  /**
+   * The text of a file becomes a second note, because its original has another one.
+   *
+   * @param locked true if the file can be more private than the original
+   */
+  public Permission ofSecondText(String noteId, String original, boolean locked) {
+    Permission ofOriginal = ofPresent(original).filter(any -> !locked).orElse(lockedLike(original));
+    // The same text gets the same id, so this can be a removed note that began with it.
+    return withLogins(afterCrash(noteId, ofRemoved(noteId).orElse(ofOriginal)));
+  }
 
-private Optional<Permission> ofPresent(String noteId) {
-  return view.value(Schema.PERMISSIONS, noteId).map(Permission::of);
-}
+  private Optional<Permission> ofPresent(String noteId) {
+    return view.value(Schema.PERMISSIONS, noteId).map(Permission::of);
+  }
 
-/** Without logins, a lock protects nothing. */
-private Permission withLogins(Permission permission) {
-  return hasLogins || !FormerPermissions.isLock(permission) ? permission : Permission.PUBLIC;
-}
+  /** Without logins, a lock protects nothing. */
+  private Permission withLogins(Permission permission) {
+    return hasLogins || !FormerPermissions.isLock(permission) ? permission : Permission.PUBLIC;
+  }
 
   /**
    * An administrator's file adds a note, or brings another cluster's text for one.

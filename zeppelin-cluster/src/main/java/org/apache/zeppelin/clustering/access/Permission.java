@@ -54,14 +54,14 @@ public final class Permission {
     return new Permission(names, false);
   }
 
-/** Returns the permissions that admit only this user. */
-public static Permission privateTo(String user) {
-  Permission permission = PUBLIC;
-  for (Kind kind : Kind.values()) {
-    permission = permission.with(kind, Set.of(user.isBlank() ? "anonymous" : user));
+  /** Returns the permissions that admit only this user. */
+  public static Permission privateTo(String user) {
+    Permission permission = PUBLIC;
+    for (Kind kind : Kind.values()) {
+      permission = permission.with(kind, Set.of(user.isBlank() ? "anonymous" : user));
+    }
+    return permission;
   }
-  return permission;
-}
 
   public static Permission of(PermissionEntry entry) {
     return new Permission(
@@ -106,10 +106,10 @@ public static Permission privateTo(String user) {
         || (!before.isEmpty() && (after.isEmpty() || !before.containsAll(after)));
   }
 
-/** True if everybody can read the note. Each right includes that to read. */
-boolean isOpenToAll() {
-  return names.values().stream().anyMatch(Set::isEmpty);
-}
+  /** True if everybody can read the note. Each right includes that to read. */
+  boolean isOpenToAll() {
+    return names.values().stream().anyMatch(Set::isEmpty);
+  }
 
   /** True if the note loses its last owner. */
   public boolean disowns(Permission former) {
@@ -122,7 +122,7 @@ boolean isOpenToAll() {
   }
 
   /** The form in the metadata. */
- public PermissionEntry entry() {
+  public PermissionEntry entry() {
     return new PermissionEntry(
         sorted(Kind.OWNERS), sorted(Kind.READERS), sorted(Kind.WRITERS), sorted(Kind.RUNNERS));
   }

@@ -200,8 +200,6 @@ public final class Permissions {
     return AccessCommands.permission(session, noteId, left, same ? planned : first);
   }
 
-
-
   /**
    * Changes the permissions of a note in one step.
    *

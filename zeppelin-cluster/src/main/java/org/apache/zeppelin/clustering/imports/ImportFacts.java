@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.FirstPermissions;
+import org.apache.zeppelin.clustering.access.Permission;
 
 /** Everything about one file and the cluster that a {@link NotePlan} depends on. Only reads. */
 public interface ImportFacts {

@@ -2,9 +2,8 @@
 package org.apache.zeppelin.clustering.imports;
 
 import java.util.Optional;
-import java.util.Set;
-import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.FirstPermissions;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.imports.NoteOrigin.FileFormat;
 
 /** What an administrator asks for one file. Immutable. */
@@ -39,8 +38,8 @@ public final class ImportRequest {
   public final String formerId;
 
   /**
-   * For a note that is added; empty for the default of its source. {@link FirstPermissions#LOCKED} for
-   * a file of a downloaded copy.
+   * For a note that is added; empty for the default of its source. {@link FirstPermissions#LOCKED}
+   * for a file of a downloaded copy.
    */
   public final Optional<Permission> permission;
 
@@ -66,6 +65,4 @@ public final class ImportRequest {
     this.permission = permission;
     this.user = user;
   }
-
-
 }

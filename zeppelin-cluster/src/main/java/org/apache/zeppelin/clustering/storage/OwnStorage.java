@@ -335,9 +335,10 @@ public final class OwnStorage implements AutoCloseable {
    * @param text in UTF-8
    * @throws IOException if it is not certain that the note was saved; the message is a clause
    */
-  public void importNote(String noteId, long claim, String path, Streamed text, List<Command> with) throws IOException {
-List<Command> found = new ArrayList<>(with);
-found.add(EntryCommands.found(noteId, 0, path));
+  public void importNote(String noteId, long claim, String path, Streamed text, List<Command> with)
+      throws IOException {
+    List<Command> found = new ArrayList<>(with);
+    found.add(EntryCommands.found(noteId, 0, path));
     texts.saveImported(noteId, claim, found, text, history.inherit(noteId, claim));
     texts.forget(noteId);
   }

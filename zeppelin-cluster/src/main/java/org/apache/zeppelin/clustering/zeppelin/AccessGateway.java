@@ -86,9 +86,9 @@ final class AccessGateway implements ClusterAccess {
 
   @Override
   public boolean permissionsOfNew(String noteId, AuthenticationInfo user) {
-  // The note has them since it was added.
-  return !permissions.following();
-}
+    // The note has them since it was added.
+    return !permissions.following();
+  }
 
   @Override
   public boolean permit(String method, String noteId, Set<String> names) throws IOException {

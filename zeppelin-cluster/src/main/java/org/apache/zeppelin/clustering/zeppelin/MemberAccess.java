@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.CredentialFollower;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.PermissionFollower;
 import org.apache.zeppelin.clustering.access.PermissionImport;
 import org.apache.zeppelin.clustering.access.Permissions;
-import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.health.OwnFacts;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -23,7 +23,6 @@ import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
-import org.apache.zeppelin.clustering.outside.Proof;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
@@ -200,14 +199,14 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     return last;
   }
 
-FirstPermissions firstPermissions() {
-  return new FirstPermissions(services.metadata().local(), hasLogins);
-}
+  FirstPermissions firstPermissions() {
+    return new FirstPermissions(services.metadata().local(), hasLogins);
+  }
 
-/** Call this under a claim on the id of a file that has appeared in the remote storage. */
-Permission ofCopiedFile(String noteId, boolean hadPermissions) {
-  return firstPermissions().ofCopiedFile(noteId, former(), hadPermissions);
-}
+  /** Call this under a claim on the id of a file that has appeared in the remote storage. */
+  Permission ofCopiedFile(String noteId, boolean hadPermissions) {
+    return firstPermissions().ofCopiedFile(noteId, former(), hadPermissions);
+  }
 
   /** For a note of a former cluster: Zeppelin's file can be older than the note. */
   void lockUnrecorded(String noteId) throws IOException {
@@ -218,8 +217,6 @@ Permission ofCopiedFile(String noteId, boolean hadPermissions) {
       permissionImport.lock(noteId);
     }
   }
-
-
 
   void savePermissions(boolean doubted) throws IOException {
     permissionFollower.flush(doubted);

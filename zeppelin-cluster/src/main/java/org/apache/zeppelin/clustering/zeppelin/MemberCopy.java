@@ -27,15 +27,15 @@ final class MemberCopy implements OutsideNotes.Member {
     return notes.open.claimer();
   }
 
-@Override
-public Permission ofFile(String noteId, boolean hadPermissions) {
-  return access.ofCopiedFile(noteId, hadPermissions);
-}
+  @Override
+  public Permission ofFile(String noteId, boolean hadPermissions) {
+    return access.ofCopiedFile(noteId, hadPermissions);
+  }
 
-@Override
-public Permission ofSecondText(String noteId, String original, boolean locked) {
-  return access.firstPermissions().ofSecondText(noteId, original, locked);
-}
+  @Override
+  public Permission ofSecondText(String noteId, String original, boolean locked) {
+    return access.firstPermissions().ofSecondText(noteId, original, locked);
+  }
 
   @Override
   public void schedule(String noteId) throws IOException {

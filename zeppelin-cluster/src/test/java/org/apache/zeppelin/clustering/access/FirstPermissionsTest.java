@@ -2,12 +2,12 @@
 package org.apache.zeppelin.clustering.access;
 
 import static org.junit.Assert.assertEquals;
-import java.util.Optional;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -86,17 +86,18 @@ public class FirstPermissionsTest {
     assertEquals(LOCKED, remove("a").fromBackup("a", OPEN));
   }
 
-@Test
-public void aCloneIsOpenOnlyIfItsTextIs() {
-  Optional<String> bob = Optional.of("bob");
-  Permission shared = Permission.privateTo("ann").with(Kind.READERS, Set.of("bob", "eve"));
+  @Test
+  public void aCloneIsOpenOnlyIfItsTextIs() {
+    Optional<String> bob = Optional.of("bob");
+    Permission shared = Permission.privateTo("ann").with(Kind.READERS, Set.of("bob", "eve"));
 
-  assertEquals(FirstPermissions.ofCreator(bob, true), FirstPermissions.ofClone(OPEN, false, bob, true));
-  assertEquals(Permission.privateTo("bob"), FirstPermissions.ofClone(OPEN, false, bob, false));
-  assertEquals(Permission.privateTo("bob"), FirstPermissions.ofClone(OPEN, true, bob, true));
-  assertEquals(Permission.privateTo("bob"), FirstPermissions.ofClone(shared, false, bob, true));
-  assertEquals(shared, FirstPermissions.ofClone(shared, false, Optional.empty(), true));
-}
+    assertEquals(
+        FirstPermissions.ofCreator(bob, true), FirstPermissions.ofClone(OPEN, false, bob, true));
+    assertEquals(Permission.privateTo("bob"), FirstPermissions.ofClone(OPEN, false, bob, false));
+    assertEquals(Permission.privateTo("bob"), FirstPermissions.ofClone(OPEN, true, bob, true));
+    assertEquals(Permission.privateTo("bob"), FirstPermissions.ofClone(shared, false, bob, true));
+    assertEquals(shared, FirstPermissions.ofClone(shared, false, Optional.empty(), true));
+  }
 
   @Test
   public void anImportedNoteIsLockedOnAServerWithoutItsFileOfPermissions() {
@@ -146,7 +147,8 @@ public void aCloneIsOpenOnlyIfItsTextIs() {
 
   @Test
   public void nothingIsLockedWithoutLogins() {
-    assertEquals(PUBLIC, new FirstPermissions(metadata.local(), false).atReload("a", NO_FILE, true));
+    assertEquals(
+        PUBLIC, new FirstPermissions(metadata.local(), false).atReload("a", NO_FILE, true));
   }
 
   @Test

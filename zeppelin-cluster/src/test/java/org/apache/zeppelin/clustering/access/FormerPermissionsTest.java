@@ -38,7 +38,8 @@ public class FormerPermissionsTest {
     assertEquals(ANNS, file.of("b", file.ofOthers(NOTES)));
     assertEquals(PUBLIC, file.of("e", file.ofOthers(NOTES)));
     Map<String, Permission> returned = Map.of("a", FirstPermissions.LOCKED);
-    assertEquals(FirstPermissions.LOCKED, new FormerPermissions(returned, returned).of("a", PUBLIC));
+    assertEquals(
+        FirstPermissions.LOCKED, new FormerPermissions(returned, returned).of("a", PUBLIC));
   }
 
   @Test

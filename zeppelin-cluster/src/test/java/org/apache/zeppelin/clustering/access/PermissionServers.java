@@ -2,10 +2,6 @@
 package org.apache.zeppelin.clustering.access;
 
 import static org.junit.Assert.assertEquals;
-import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.wire.Result;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,8 +13,12 @@ import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.AnyNotes;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
@@ -81,8 +81,14 @@ public abstract class PermissionServers {
 
   void make(int server, String noteId, Permission first) throws IOException {
     own(server, noteId);
-    Result result = nodes.get(server).commit(List.of(Schema.PERMISSIONS.put(noteId, first.entry()), EntryCommands.found(noteId, 0, "/" + noteId)));
-Blocking.await(nodes.get(server).metadata.applied(result.getIndex()));
+    Result result =
+        nodes
+            .get(server)
+            .commit(
+                List.of(
+                    Schema.PERMISSIONS.put(noteId, first.entry()),
+                    EntryCommands.found(noteId, 0, "/" + noteId)));
+    Blocking.await(nodes.get(server).metadata.applied(result.getIndex()));
   }
 
   /** Deletes the permissions, as the removal of a note does. */

@@ -2,11 +2,11 @@
 package org.apache.zeppelin.clustering.imports;
 
 import static org.junit.Assert.assertEquals;
-import static org.mockito.ArgumentMatchers.any;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
-import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.imports.ImportRequest.Source;
 import org.apache.zeppelin.clustering.imports.NoteOrigin.FileFormat;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -375,8 +375,7 @@ public class NotePlanTest {
   private static Permission permission(Random random) {
     return random.nextInt(4) == 0
         ? Permission.PUBLIC
-        : Permission.privateTo(any(random, USERS))
-            .with(Kind.READERS, Set.of(any(random, USERS)));
+        : Permission.privateTo(any(random, USERS)).with(Kind.READERS, Set.of(any(random, USERS)));
   }
 
   private static NoteSchedule schedule(Random random) {

@@ -237,7 +237,8 @@ public class SimulationTest {
   @Category(Slow.class)
   @Test
   public void copyShowsAPrivateNoteThatComesBackOpen() throws Exception {
-    assertFinds(CopyScenario.class, " private note is open in the cluster", "FirstPermissions.isNew");
+    assertFinds(
+        CopyScenario.class, " private note is open in the cluster", "FirstPermissions.isNew");
   }
 
   @Category(Slow.class)

@@ -532,7 +532,11 @@ public class OwnStorageTest {
     storages
         .get(0)
         .importNote(
-            NOTE, claim, "/team/plan", Streamed.of("second".getBytes(StandardCharsets.UTF_8)), List.of());
+            NOTE,
+            claim,
+            "/team/plan",
+            Streamed.of("second".getBytes(StandardCharsets.UTF_8)),
+            List.of());
     assertEquals(Map.of(NOTE, "/team/plan"), storages.get(1).list());
     assertEquals(
         List.of("first", "second"),
@@ -556,11 +560,14 @@ public class OwnStorageTest {
               out.write(text);
               throw new IOException("of the test");
             });
-    assertThrows(IOException.class, () -> storages.get(0).importNote(NOTE, claim, "/a", broken, List.of()));
+    assertThrows(
+        IOException.class, () -> storages.get(0).importNote(NOTE, claim, "/a", broken, List.of()));
     assertEquals(Map.of(), storages.get(0).list());
     StoredRevision name = new StoredRevision().setId("r").setMessage("m").setTimeMillis(1);
     storages.get(0).importRevision(NOTE, claim, name, Streamed.of(huge, out -> out.write(text)));
-    storages.get(0).importNote(NOTE, claim, "/a", Streamed.of(huge, out -> out.write(text, 0, 9)), List.of());
+    storages
+        .get(0)
+        .importNote(NOTE, claim, "/a", Streamed.of(huge, out -> out.write(text, 0, 9)), List.of());
 
     assertArrayEquals(Arrays.copyOf(text, 9), storages.get(1).stream(NOTE).whole());
     assertEquals(Map.of(NOTE, "/a"), storages.get(1).list());

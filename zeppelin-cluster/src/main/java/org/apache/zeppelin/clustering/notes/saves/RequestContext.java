@@ -61,7 +61,7 @@ public final class RequestContext {
   /** True once a check has found no such note. */
   private boolean missing;
 
-private boolean namesVersion;
+  private boolean namesVersion;
 
   /** Null if the request names no note. */
   private Requester requester;
@@ -173,14 +173,14 @@ private boolean namesVersion;
     handling = true;
   }
 
-/** Call this if the request reads, sets or clones a revision or version. */
-public void usesVersion() {
-  namesVersion = true;
-}
+  /** Call this if the request reads, sets or clones a revision or version. */
+  public void usesVersion() {
+    namesVersion = true;
+  }
 
-public boolean namesVersion() {
-  return namesVersion;
-}
+  public boolean namesVersion() {
+    return namesVersion;
+  }
 
   public void starts(Start requested) {
     start = Optional.of(requested);

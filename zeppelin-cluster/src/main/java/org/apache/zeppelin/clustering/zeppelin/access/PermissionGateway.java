@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin.access;
 
 import java.io.IOException;
-import org.apache.zeppelin.clustering.access.FirstPermissions;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.access.Permissions;
@@ -100,29 +100,39 @@ public final class PermissionGateway {
         : Permission.denied("there is no such note");
   }
 
+  /**
+   * Returns the commands that set the permissions of a note that the calling thread creates or
+   * clones. Commit them together with its claim.
+   */
+  public List<Command> ofNew(String session, String noteId, AuthenticationInfo user) {
+    RequestContext request = member.request();
+    Permission first =
+        request
+            .requester()
+            .filter(
+                cloner ->
+                    cloner.change() == Change.NEW_NOTE && !configuration.getShiroPath().isBlank())
+            .map(
+                cloner ->
+                    FirstPermissions.ofClone(
+                        of(cloner.noteId()),
+                        request.namesVersion(),
+                        creator(user),
+                        stricter.makesNotesPublic()))
+            .orElseGet(() -> ofNew(user));
+    return permissions.ofNew(session, noteId, first);
+  }
 
+  /** Returns the permissions of a note that the user creates. */
+  public Permission ofNew(AuthenticationInfo user) {
+    return FirstPermissions.ofCreator(creator(user), stricter.makesNotesPublic());
+  }
 
-/**
- * Returns the commands that set the permissions of a note that the calling thread creates or clones. Commit them
- * together with its claim.
- */
-public List<Command> ofNew(String session, String noteId, AuthenticationInfo user) {
-  RequestContext request = member.request();
-  Permission first = request.requester()
-      .filter(cloner -> cloner.change() == Change.NEW_NOTE && !configuration.getShiroPath().isBlank())
-      .map(cloner -> FirstPermissions.ofClone(of(cloner.noteId()), request.namesVersion(), creator(user), stricter.makesNotesPublic()))
-      .orElseGet(() -> ofNew(user));
-  return permissions.ofNew(session, noteId, first);
-}
-
-/** Returns the permissions of a note that the user creates. */
-public Permission ofNew(AuthenticationInfo user) {
-  return FirstPermissions.ofCreator(creator(user), stricter.makesNotesPublic());
-}
-
-private Optional<String> creator(AuthenticationInfo user) {
-  return AuthenticationInfo.isAnonymous(user) ? Optional.empty() : names(Set.of(user.getUser())).stream().findAny();
-}
+  private Optional<String> creator(AuthenticationInfo user) {
+    return AuthenticationInfo.isAnonymous(user)
+        ? Optional.empty()
+        : names(Set.of(user.getUser())).stream().findAny();
+  }
 
   /** Returns the commands that give an added note the permissions that its plan names. */
   public List<Command> ofRestored(String session, String noteId, Permission saved) {

@@ -2,15 +2,15 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.function.Supplier;
 
 import com.google.gson.Gson;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.access.Permission;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.access.FirstPermissions;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -39,11 +39,11 @@ public final class OutsideNotes implements CopiedNotes {
   public interface Member {
     NoteClaimer claimer();
 
-/** See {@link FirstPermissions#ofCopiedFile}. */
-Permission ofFile(String noteId, boolean hadPermissions);
+    /** See {@link FirstPermissions#ofCopiedFile}. */
+    Permission ofFile(String noteId, boolean hadPermissions);
 
-/** See {@link FirstPermissions#ofSecondText}. */
-Permission ofSecondText(String noteId, String original, boolean locked);
+    /** See {@link FirstPermissions#ofSecondText}. */
+    Permission ofSecondText(String noteId, String original, boolean locked);
 
     void schedule(String noteId) throws IOException;
 
@@ -99,7 +99,7 @@ Permission ofSecondText(String noteId, String original, boolean locked);
   }
 
   /** The claim proves that the permissions are decided on the present state. */
-private void add(Note note, Supplier<Permission> permission) throws IOException {
+  private void add(Note note, Supplier<Permission> permission) throws IOException {
     String noteId = note.getId();
     member
         .claimer()

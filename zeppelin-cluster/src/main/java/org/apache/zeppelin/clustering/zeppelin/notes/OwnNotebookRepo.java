@@ -2,9 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.access.Permission;
-import org.apache.zeppelin.clustering.metadata.Schema;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -26,10 +23,13 @@ import net.bytebuddy.ClassFileVersion;
 import net.bytebuddy.dynamic.loading.ClassLoadingStrategy;
 import net.bytebuddy.implementation.InvocationHandlerAdapter;
 import net.bytebuddy.matcher.ElementMatchers;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
@@ -348,11 +348,14 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     importText(note.getId(), note.getPath(), Streamed.of(text(note)));
   }
 
-/** Saves a note of the copy, and adds it to the tree with its permissions, in one commit. */
-void importNote(Note note, Permission permission) throws IOException {
-  List<Command> with = List.of(Schema.PERMISSIONS.put(note.getId(), permission.entry()));
-  write(note.getId(), claim -> storage.importNote(note.getId(), claim, note.getPath(), Streamed.of(text(note)), with));
-}
+  /** Saves a note of the copy, and adds it to the tree with its permissions, in one commit. */
+  void importNote(Note note, Permission permission) throws IOException {
+    List<Command> with = List.of(Schema.PERMISSIONS.put(note.getId(), permission.entry()));
+    write(
+        note.getId(),
+        claim ->
+            storage.importNote(note.getId(), claim, note.getPath(), Streamed.of(text(note)), with));
+  }
 
   /** As {@link #importNote}, for a text in UTF-8 that is not parsed. */
   void importText(String noteId, String path, Streamed text) throws IOException {

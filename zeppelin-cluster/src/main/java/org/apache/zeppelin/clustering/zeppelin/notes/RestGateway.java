@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.gson.JsonObject;
-import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,6 +17,7 @@ import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.BodyParts;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
+import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.login.DirectoryException;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.records.Run;
@@ -346,7 +346,7 @@ public final class RestGateway implements ClusterRest {
       Optional<String> version = NoteRequests.version(call.method(), call.path(), call.body());
       if (version.isPresent()) {
         rights.requireVersion(noteId.get(), version.get(), requester.names());
-request.usesVersion();
+        request.usesVersion();
       }
       request.admit(requester);
       if (awaitedRun().isPresent() && call.method().equals("GET")) {
