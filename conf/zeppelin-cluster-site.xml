@@ -260,7 +260,9 @@
       user or note; new work on the machine with the lowest load. See "zeppelin-cluster homes".
       least-loaded: the server with the lowest load. spread: the server with the fewest processes.
       pack: the server with the highest load that is below its limits. local-first: the server that
-      needs the process, then the one with the lowest load.</description>
+      needs the process, then the one with the lowest load. Only with together do runs that nobody
+      watches wait for their home. An interpreter property of the same name overrides this; %conf
+      cannot.</description>
   </property>
   <property>
     <name>zeppelin.cluster.interpreter.working.dir</name>
@@ -327,8 +329,8 @@
   <property>
     <name>zeppelin.cluster.placement.wait.ms</name>
     <value>10min</value>
-    <description>How long a start waits for a server with free capacity before it
-      fails.</description>
+    <description>How long a start waits for a server with free capacity, and a run that nobody
+      watches for its home, before it fails.</description>
   </property>
   <property>
     <name>zeppelin.cluster.placement.recheck.ms</name>

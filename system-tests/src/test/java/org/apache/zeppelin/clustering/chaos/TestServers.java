@@ -174,6 +174,8 @@ final class TestServers {
         List.of(
             "zeppelin.notebook.cron.enable=true",
             "zeppelin.jobmanager.enable=true",
+            // The paragraphs write only shared files, so no run needs to wait for its home.
+            "zeppelin.cluster.placement.policy=least-loaded",
             // By default, newer Zeppelin releases accept browsers from localhost only.
             "zeppelin.server.allowed.origins=*",
             // Frequent snapshots, so that faults occur during some of them. With many notes,

@@ -123,6 +123,8 @@ public class DockerIT {
   @Test
   public void aKilledContainerDoesNotBlockTheUsersOfItsInterpreters() throws Exception {
     start();
+    // Otherwise a REST call waits for the home.
+    cluster.changeProperty(1, "sample", "zeppelin.cluster.placement.policy", "least-loaded");
     cluster.run(1, "%sample pid").success();
     int killed = cluster.manager(1, "sample");
     int other = killed % SERVERS + 1;

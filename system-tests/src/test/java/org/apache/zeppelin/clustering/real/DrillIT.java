@@ -87,6 +87,8 @@ public class DrillIT {
           "zeppelin.cluster.mirror.url=file:///mirror/notes.git",
           "zeppelin.cluster.mirror.interval.ms=2000",
           "zeppelin.cluster.warm=false",
+          // As in first-cluster.md.
+          "zeppelin.cluster.placement.policy=least-loaded",
           "zeppelin.cluster.placement.threshold.cpu=1",
           "zeppelin.cluster.placement.threshold.memory=1");
 

@@ -93,6 +93,8 @@ public class FirewallAndSystemdCases {
         link -> link.contains("state DOWN"));
     assertEquals("FINISHED", cluster.statusOf(other, note, paragraph));
     assertEquals(List.of(), cluster.processes(other));
+    // Otherwise a REST call waits for the home.
+    cluster.changeProperty(other, "sample", "zeppelin.cluster.placement.policy", "least-loaded");
     cluster.run(other, "%sample pid").success();
   }
 

@@ -183,23 +183,31 @@ public class FirstDayIT {
     String drain = "/cluster/servers/" + ann.id(HOME) + "/drain";
     restart("sample");
     ann.post(OTHER, drain, Map.of());
-    String note = ann.note(OTHER, "away", "%sample echo fine");
+    String note = ann.note(OTHER, "away");
     try (Browser page = Browser.open(ann, OTHER, note)) {
-      assertEquals("fine", run(OTHER, note));
+      runInPage(page, note);
       awaitNotice(page, "is " + ann.host(HOME) + ", which is not available");
-      assertEquals("fine", run(OTHER, note));
+      runInPage(page, note);
       ann.delete(OTHER, drain);
       ann.awaitOnline(3);
-      assertEquals("fine", run(OTHER, note));
+      runInPage(page, note);
       awaitNotice(page, "Restart the interpreter");
       assertEquals(
           2,
           page.heard("NOTICE").stream().filter(n -> n.toString().contains("the home of")).count());
+      String first = ann.paragraphIds(OTHER, note).get(0);
+      RunStarts.runAll(page, note, List.of(Map.of("id", first, "paragraph", "%sample echo fine")));
+      ann.awaitBody(
+          OTHER, "/cluster/runs/" + note, "sample was not on its home machine", "succeeded");
     }
-    ann.post(OTHER, "/notebook/job/" + note + "?blocking=true", null);
-    ann.awaitBody(OTHER, "/cluster/runs/" + note, "Interpreter sample was not on its home machine");
     restart("sample");
     assertFormerResults("after the return");
+  }
+
+  private void runInPage(Browser page, String note) throws Exception {
+    String paragraph = ann.paragraph(OTHER, note, "");
+    page.run(paragraph, "%sample echo fine");
+    page.awaitStatus(paragraph, "FINISHED");
   }
 
   private void awaitNotice(Browser page, String text) throws Exception {

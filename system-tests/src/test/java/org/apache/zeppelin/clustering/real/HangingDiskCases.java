@@ -41,7 +41,7 @@ public class HangingDiskCases {
   public void othersTakeOverTheWorkOfALeader() throws Exception {
     String name = "leader";
     cluster.sampleSetting(name, Map.of());
-    cluster.sampleSetting(name + "2", Map.of());
+    cluster.sampleSetting(name + "2", Map.of("zeppelin.cluster.placement.policy", "least-loaded"));
     String askPid = "%" + name + " pid";
     String pid = cluster.run(1, askPid).success();
     int sick = cluster.manager(1, name);

@@ -33,6 +33,8 @@ public class HomeCases {
   public void logIn() throws Exception {
     ann = SHARED.as("ann", "spring");
     eve = SHARED.as("eve", "winter");
+    // A process that outlives its home gets no code by REST.
+    UserServers.endSampleProcesses(ann);
     ann.delete(1, "/cluster/homes");
   }
 

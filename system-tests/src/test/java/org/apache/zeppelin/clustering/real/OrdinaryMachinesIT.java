@@ -16,6 +16,7 @@ import org.junit.runners.Suite.SuiteClasses;
 @RunWith(SuiteOfCases.class)
 @SuiteClasses({
   HomeCases.class,
+  UnwatchedRunCases.class,
   OrdinaryMachineCases.class,
   ConfinementCases.class,
   HiddenSecretCases.class
@@ -33,6 +34,8 @@ public class OrdinaryMachinesIT {
           "zeppelin.search.index.path=/tmp/zeppelin-index",
           // A process is warmed, whatever else runs on this host.
           "zeppelin.cluster.warm.memory.fraction=1",
+          // A case waits until runs give up their home.
+          "zeppelin.cluster.placement.wait.ms=30s",
           // A paused server keeps its session.
           "zeppelin.cluster.session.timeout.ms=120000") {
 

@@ -67,6 +67,8 @@ public class RunTrialIT {
       cluster.open(
           "zeppelin.notebook.cron.enable=true",
           "zeppelin.cluster.runs.history.count=1000",
+          // All machines share the journal, so no run needs to wait for its home.
+          "zeppelin.cluster.placement.policy=least-loaded",
           "zeppelin.cluster.note.move.ms=2000");
       addInterpreter(cluster, EffectCluster.SHELL);
       for (int i = 0; i < USERS; i++) {

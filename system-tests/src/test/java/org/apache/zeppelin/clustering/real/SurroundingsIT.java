@@ -24,7 +24,7 @@ public class SurroundingsIT {
   public static final SharedServers SHARED =
       new SharedServers(
           // A case counts processes until a start must wait for the limit.
-          Launcher.with(Unusual.NO_WARMING),
+          Launcher.with(Unusual.NO_WARMING, Unusual.NO_HOMES),
           "zeppelin.cluster.placement.max=1",
           "zeppelin.cluster.interpreter.close.timeout.ms=8000",
           "zeppelin.metric.enable.prometheus=true") {

@@ -74,7 +74,8 @@ public class TypingIT {
     assumeTrue("needs root, chromedriver, nginx and haproxy", Office.isPossible());
     office =
         new Office(
-            Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+            Launcher.with(
+                Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS, Unusual.NO_HOMES),
             FOLDER.getRoot().toPath());
     office.open(
         "zeppelin.cluster.page.backlog.max.bytes=4MB", "zeppelin.interpreter.group.default=sample");
@@ -200,7 +201,6 @@ public class TypingIT {
   public void workGoesOnAfterTheMachineOfPagesAndNotesLosesPower() throws Exception {
     // A process on that machine would let the runs wait for the grace time.
     office.drain(3);
-    cluster.post(1, "/cluster/homes", Map.of("name", "shared_process", "machine", cluster.id(1)));
     cluster.put(1, "/interpreter/setting/restart/sample", Map.of());
     cluster.run(1, "%sample pid").success();
     // An error takes the notice of the restart, which a page would show otherwise.

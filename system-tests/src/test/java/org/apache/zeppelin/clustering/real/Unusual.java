@@ -19,6 +19,12 @@ public enum Unusual {
   FIXED_OWNERS("zeppelin.cluster.note.move.ms=0"),
 
   /**
+   * For a test on several machines whose code uses no local files, and starts by REST or by a
+   * schedule while a machine is away. It would wait for its home.
+   */
+  NO_HOMES("zeppelin.cluster.placement.policy=least-loaded"),
+
+  /**
    * For a test that an election would disturb. On two cores, the starts of another class can delay
    * a heartbeat beyond the default of 600 ms.
    */

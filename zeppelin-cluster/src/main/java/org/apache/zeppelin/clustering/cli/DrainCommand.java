@@ -118,9 +118,15 @@ final class DrainCommand extends ClusterCommand {
 
   private int drain(ClusterClient client) throws CommandException, InterruptedException {
     String id = serverId(client, server);
-    client.post(
-        "servers/" + ClusterClient.encode(id) + "/drain",
-        Json.object("processes", processes.name().toLowerCase(Locale.ROOT)));
+    String schedules =
+        client
+            .post(
+                "servers/" + ClusterClient.encode(id) + "/drain",
+                Json.object("processes", processes.name().toLowerCase(Locale.ROOT)))
+            .message();
+    if (!schedules.isEmpty()) {
+      say(schedules + ".");
+    }
     if (wait) {
       String warning = await(client, id).reason();
       say(

@@ -101,6 +101,16 @@ final class RollingRestartCommand extends ClusterCommand {
         : servers;
   }
 
+  private void drain(ClusterClient client, String server, boolean ends)
+      throws CommandException, InterruptedException {
+    String path = "servers/" + ClusterClient.encode(server) + "/drain";
+    String schedules =
+        client.post(path, Json.object("processes", ends ? "restart" : "stay")).message();
+    if (!schedules.isEmpty()) {
+      say(schedules + ".");
+    }
+  }
+
   private void run(ClusterClient client, RollingRestart restart)
       throws CommandException, InterruptedException {
     Waiting waiting = new Waiting(err(), ticker(), timeoutSeconds);
@@ -120,9 +130,7 @@ final class RollingRestartCommand extends ClusterCommand {
           continue;
         case DRAIN:
           say(step.server + ": drain" + (ends ? ", and end its processes after their runs" : ""));
-          client.post(
-              "servers/" + ClusterClient.encode(step.server) + "/drain",
-              Json.object("processes", ends ? "restart" : "stay"));
+          drain(client, step.server, ends);
           break;
         case RESTART:
           say(step.server + ": restart");

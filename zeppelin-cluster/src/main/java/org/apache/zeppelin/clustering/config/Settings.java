@@ -307,7 +307,7 @@ public final class Settings {
 
   public static final Setting<String> PLACEMENT_POLICY =
       PLACEMENT
-          .same(
+          .overridable(
               "zeppelin.cluster.placement.policy",
               Types.oneOf("together", "least-loaded", "spread", "pack", "local-first"),
               "together")
@@ -317,7 +317,9 @@ public final class Settings {
                   + " \"zeppelin-cluster homes\". least-loaded: the server with the lowest load."
                   + " spread: the server with the fewest processes. pack: the server with the"
                   + " highest load that is below its limits. local-first: the server that needs"
-                  + " the process, then the one with the lowest load.");
+                  + " the process, then the one with the lowest load. Only with together do runs"
+                  + " that nobody watches wait for their home. An interpreter property of the same"
+                  + " name overrides this; %conf cannot.");
 
   public static final Setting<Optional<Path>> WORKING_DIR =
       PLACEMENT
@@ -392,7 +394,9 @@ public final class Settings {
   public static final Setting<Long> PLACEMENT_WAIT_MS =
       PLACEMENT
           .same("zeppelin.cluster.placement.wait.ms", Types.millis(0), "10min")
-          .text("How long a start waits for a server with free capacity before it fails.");
+          .text(
+              "How long a start waits for a server with free capacity, and a run that nobody"
+                  + " watches for its home, before it fails.");
 
   public static final Setting<Long> PLACEMENT_RECHECK_MS =
       PLACEMENT

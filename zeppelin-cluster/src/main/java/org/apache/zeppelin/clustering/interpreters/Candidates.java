@@ -39,7 +39,12 @@ final class Candidates {
             ? request.interpreterGroupId()
             : request.scopes().widestFirst().get(0);
     return new PlacementRequest(
-        request.settingName(), request.userName(), request.labels(), servers.id(), scope);
+        request.settingName(),
+        request.userName(),
+        request.labels(),
+        servers.id(),
+        scope,
+        request.scopes().policy);
   }
 
   /** True if one of the servers has an unused warm process, or one that is ending. */

@@ -91,6 +91,11 @@ public final class GroupRequest {
     return new GroupRequest(this, properties, value, runner, tags, processName);
   }
 
+  /** Returns a copy whose start throws {@link AwayFromHomeException} rather than go elsewhere. */
+  public GroupRequest atHome() {
+    return within(scopes.homeOnly(labels));
+  }
+
   /** Returns a copy for a run of this user. In a shared session, {@link #userName} can differ. */
   public GroupRequest runBy(String user) {
     return new GroupRequest(this, properties, scopes, user, tags, processName);

@@ -6,12 +6,15 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
+import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -38,6 +41,9 @@ final class Homes {
   private final Metadata metadata;
   private final Supplier<List<String>> members;
   private final boolean binding;
+
+  /** The metadata has no labels of a server that is offline. */
+  private final Map<String, List<String>> lastLabels = new ConcurrentHashMap<>();
 
   /**
    * @param members returns the ids of all servers, also of those that are offline
@@ -69,15 +75,28 @@ final class Homes {
 
   /** The home, then the machines that have stood in for it. Empty for new work. */
   List<String> machines(Scopes scopes) {
-    if (!binding || scopes.own.isEmpty()) {
+    if (!scopes.policy.map(Policies.TOGETHER::equals).orElse(binding) || scopes.own.isEmpty()) {
       return List.of();
     }
     MetadataView view = metadata.local();
     List<String> servers = new ArrayList<>(members.get());
     servers.removeIf(
-        id -> server(view, id).filter(s -> !s.getLabels().containsAll(scopes.labels)).isPresent());
+        id ->
+            server(view, id)
+                .map(ServerEntry::getLabels)
+                .or(() -> Optional.ofNullable(lastLabels.get(id)))
+                .filter(labels -> !labels.containsAll(scopes.labels))
+                .isPresent());
 
     return recorded(view, scopes, servers);
+  }
+
+  /** Call this at intervals, so that no run waits for a lost server that could not have run it. */
+  void rememberLabels() {
+    metadata
+        .local()
+        .rows(Schema.SERVERS)
+        .forEach(server -> lastLabels.put(server.id(), server.value().getLabels()));
   }
 
   /** The order in which the releases without homes choose machines. */
@@ -140,6 +159,22 @@ final class Homes {
         .filter(home -> !home.equals(Membership.host(server)));
   }
 
+  /**
+   * As {@link #otherThan}, but a process at the home of its own scope misses nothing. The
+   * interpreters of a note can have two homes, and its other notes need the process where it is.
+   */
+  Optional<String> missedBy(String launcher, Scopes scopes) {
+    List<String> ofScope = HomeEntries.machines(metadata.local(), scopes.own);
+    return otherThan(launcher, scopes)
+        .filter(any -> scopes.isolatedRun || ofScope.indexOf(Membership.host(launcher)) != 0);
+  }
+
+  /** True if the server is at the home of the process, and no other one is online there. */
+  boolean isLastAtHome(String server, Scopes scopes) {
+    String machine = Membership.host(server);
+    return machines(scopes).indexOf(machine) == 0 && online(machine).allMatch(server::equals);
+  }
+
   /** True if the group has a process on another machine than its home. */
   boolean isAway(String group, Scopes scopes) {
     return metadata
@@ -150,11 +185,20 @@ final class Homes {
         .isPresent();
   }
 
+  boolean hasSeveralMachines() {
+    return hosts(members.get()).size() > 1;
+  }
+
   boolean isOnline(String machine) {
+    return online(machine).findAny().isPresent();
+  }
+
+  private Stream<String> online(String machine) {
     return members.get().stream()
         .filter(id -> Membership.host(id).equals(machine))
         .flatMap(id -> server(metadata.local(), id).stream())
-        .anyMatch(server -> server.getState() == ServerState.ONLINE);
+        .filter(server -> server.getState() == ServerState.ONLINE)
+        .map(ServerEntry::getId);
   }
 
   /**

@@ -66,6 +66,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private final Homes homes;
   private final HomeHints hints;
   private final ServerChoice choice;
+  private final HomeWaits homeWaits;
   private final ProcessFinder finder;
   private final LossDiagnosis losses;
   private final ProcessUse use;
@@ -157,6 +158,7 @@ public final class InterpreterCluster implements AutoCloseable {
             nanoTicker,
             metrics,
             waiting);
+    this.homeWaits = new HomeWaits(metadata, homes, choice, waiting, settings, nanoTicker);
     this.starts =
         new ProcessStarts(
             metadata,
@@ -265,6 +267,7 @@ public final class InterpreterCluster implements AutoCloseable {
     starts.deleteUnusedClaims();
     finder.withdrawAbandoned();
     warm().deleteVoid();
+    homes.rememberLabels();
     DaemonThreads.offer(executor, failback::check);
     DaemonThreads.offer(executor, choice::reviewFailures);
   }
@@ -330,6 +333,11 @@ public final class InterpreterCluster implements AutoCloseable {
   /** Texts for users whose files may be on another machine. */
   public HomeHints hints() {
     return hints;
+  }
+
+  /** Keeps jobs that nobody watches from processes away from their home. */
+  public HomeWaits homeWaits() {
+    return homeWaits;
   }
 
   /** Applications that wait in a queue although their process runs. */
@@ -399,6 +407,7 @@ public final class InterpreterCluster implements AutoCloseable {
   /** With a {@code %conf} paragraph, each user can make a start fail. */
   private boolean isByUser(GroupRequest request, Exception failure) {
     return Thread.currentThread().isInterrupted()
+        || failure instanceof AwayFromHomeException
         || (failure instanceof LaunchException && ((LaunchException) failure).isByUser())
         || conf.isKnown(request.interpreterGroupId());
   }

@@ -144,6 +144,9 @@ final class ProcessFinder {
       if (!flight.warm) {
         return process;
       }
+    } catch (AwayFromHomeException e) {
+      // This caller may be allowed to start the process elsewhere.
+      byGroup.remove(request.interpreterGroupId(), flight);
     } catch (LaunchException e) {
       if (!e.isByUser() || !(late || flight.abandoned)) {
         throw e;

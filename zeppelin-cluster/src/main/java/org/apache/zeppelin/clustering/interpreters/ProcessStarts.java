@@ -162,6 +162,7 @@ final class ProcessStarts {
       Operations.Attempt attempt =
           servers.operations().begin(Operations.Kind.START, request.settingName());
       boolean ofApplication = false;
+      boolean unanswered = false;
       try {
         RunningProcess process = startOn(server, request, epoch);
         countPlacement(request, server, unable);
@@ -175,6 +176,7 @@ final class ProcessStarts {
           unable.add(new LaunchFailure(server, message(e)));
         }
       } catch (TException e) {
+        unanswered = true;
         failures.add(new LaunchFailure(server, message(e)));
       }
       LOGGER.warn(
@@ -195,6 +197,10 @@ final class ProcessStarts {
       Optional<RunningProcess> late = running(request);
       if (late.isPresent()) {
         return late.get();
+      }
+      if (unanswered && choice.allowsOnlyHome(request)) {
+        // The server may have crashed, and its session has not ended yet.
+        throw new AwayFromHomeException(request, server + " does not answer");
       }
       epoch = claimAgain(request, epoch);
       // After the claim: starts that have waited for the former one do not count the new one.

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +30,12 @@ public final class Scopes {
   final Set<String> labels;
   final Map<String, String> neighbours;
 
+  /** The placement policy that an administrator has given to the interpreter. */
+  final Optional<String> policy;
+
+  /** True if the process must not start on another machine than its home. */
+  final boolean homeOnly;
+
   /**
    * @param own the {@link #name} of the scope of the process
    * @param user who runs the paragraph; empty if unknown, like the note
@@ -51,6 +58,30 @@ public final class Scopes {
     this.usesFiles = usesFiles;
     this.labels = Set.copyOf(labels);
     this.neighbours = ImmutableSortedMap.copyOf(usesFiles ? neighbours : Map.of());
+    this.policy = Optional.empty();
+    this.homeOnly = false;
+  }
+
+  private Scopes(Scopes other, Set<String> labels, Optional<String> policy, boolean homeOnly) {
+    this.own = other.own;
+    this.user = other.user;
+    this.noteId = other.noteId;
+    this.isolatedRun = other.isolatedRun;
+    this.usesFiles = other.usesFiles;
+    this.labels = labels;
+    this.neighbours = other.neighbours;
+    this.policy = policy;
+    this.homeOnly = homeOnly;
+  }
+
+  /** Returns a copy with the policy of the interpreter; empty for that of the cluster. */
+  public Scopes placedBy(Optional<String> ownPolicy) {
+    return new Scopes(this, labels, ownPolicy, homeOnly);
+  }
+
+  /** Returns a copy that allows only the home among the machines with these labels. */
+  Scopes homeOnly(Set<String> required) {
+    return new Scopes(this, required, policy, true);
   }
 
   /** The scope of an interpreter that is isolated in these ways. */

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -17,6 +18,7 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementDecision;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.rpc.wire.LaunchFailure;
 import org.apache.zeppelin.clustering.threads.Pause;
@@ -122,6 +124,7 @@ final class ServerChoice {
    *
    * @param failures causes of the failures on the servers that were tried
    * @throws LaunchException when no server can start the process and none was tried
+   * @throws AwayFromHomeException when only another machine could start a process for its home
    */
   Optional<String> next(
       GroupRequest request, Set<String> tried, List<LaunchFailure> failures, WaitListener listener)
@@ -144,6 +147,15 @@ final class ServerChoice {
                 .map(reason -> PlacementDecision.overBudget(reason, present))
                 .or(() -> placement.overLimit(request.userName(), all))
                 .orElseGet(() -> placement.decide(candidates.request(request), present));
+        if (request.scopes().homeOnly && isElsewhere(decision, machines)) {
+          if (atHome(present).isEmpty() && !tried.isEmpty()) {
+            return Optional.empty();
+          }
+          decision = placement.decide(candidates.request(request), atHome(present));
+          if (decision.kind() == PlacementDecision.Kind.WAIT) {
+            throw away(request, decision.obstacles());
+          }
+        }
         if (decision.kind() == PlacementDecision.Kind.PLACE) {
           String server = decision.servers().get(0);
           if (makesRoomAtHome(request, decision, begin)) {
@@ -224,6 +236,48 @@ final class ServerChoice {
     } finally {
       waiting.ended(request);
     }
+  }
+
+  /**
+   * Returns why each server of the home cannot start the process, and makes room there. Empty
+   * unless the start would go to another machine. Blocks, but does not wait.
+   */
+  Map<String, String> prepareHome(GroupRequest request) {
+    List<String> machines = homes.machines(request.scopes());
+    List<Candidate> all = candidates.present(request, machines);
+    if (!isElsewhere(placement.decide(candidates.request(request), all), machines)) {
+      return Map.of();
+    }
+    PlacementDecision decision = placement.decide(candidates.request(request), atHome(all));
+    if (decision.kind() == PlacementDecision.Kind.WAIT) {
+      room.make(request, decision.shortages());
+    }
+    return decision.obstacles();
+  }
+
+  /** True if the request excludes other machines of the cluster. */
+  boolean allowsOnlyHome(GroupRequest request) {
+    return request.scopes().homeOnly && !homes.machines(request.scopes()).isEmpty();
+  }
+
+  private static boolean isElsewhere(PlacementDecision decision, List<String> machines) {
+    return decision.kind() == PlacementDecision.Kind.PLACE
+        && !machines.isEmpty()
+        && !Membership.host(decision.servers().get(0)).equals(machines.get(0));
+  }
+
+  private static List<Candidate> atHome(List<Candidate> servers) {
+    return servers.stream().filter(server -> server.distance() == 0).collect(Collectors.toList());
+  }
+
+  /** Names one of the obstacles, which are by server. */
+  static AwayFromHomeException away(GroupRequest request, Map<String, String> obstacles) {
+    return new AwayFromHomeException(
+        request,
+        obstacles.entrySet().stream()
+            .map(obstacle -> obstacle.getKey() + " " + obstacle.getValue())
+            .findFirst()
+            .orElse("it has no server"));
   }
 
   /** A warm process, or one that is ending, must not drive a real one from its home. */

@@ -87,6 +87,7 @@ public final class JobLife {
   private boolean sent;
   private boolean begun;
   private boolean skipsQueue;
+  private boolean aside;
   private int begins;
   private Cancel cancel = Cancel.NONE;
 
@@ -278,6 +279,15 @@ public final class JobLife {
   /** True from the first phase up to the second one, inclusive. */
   public synchronized boolean isIn(Phase first, Phase last) {
     return phase.compareTo(first) >= 0 && phase.compareTo(last) <= 0;
+  }
+
+  /** See {@link JobRunner#stepAside}. */
+  synchronized void setAside(boolean waits) {
+    aside = waits;
+  }
+
+  synchronized boolean isAside() {
+    return aside;
   }
 
   synchronized boolean skipsQueue() {

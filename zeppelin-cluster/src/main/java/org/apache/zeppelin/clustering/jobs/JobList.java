@@ -135,6 +135,12 @@ public final class JobList {
         && jobs.stream().filter(job -> job.isIn(Phase.INHERITED, Phase.QUEUED)).count() > number;
   }
 
+  /** True if a job has {@linkplain JobRunner#stepAside stepped aside}, and no other has begun. */
+  public synchronized boolean onlyWaitsAside() {
+    return jobs.stream().anyMatch(JobLife::isAside)
+        && jobs.stream().allMatch(job -> job.isAside() || job.isIn(Phase.INHERITED, Phase.QUEUED));
+  }
+
   /** Takes a job that may enter its queue. */
   synchronized Optional<JobLife> take() {
     Optional<JobLife> job = next();

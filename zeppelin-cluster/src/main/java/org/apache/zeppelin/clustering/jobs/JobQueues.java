@@ -32,7 +32,7 @@ public final class JobQueues {
   /** The latest run of each note, while it is in memory. */
   private final Map<String, RunCode> runs = new MapMaker().weakValues().makeMap();
 
-  /** By group and session. None is empty. */
+  /** By group and session, and by note if {@linkplain #separate separate}. None is empty. */
   private final Map<List<String>, Deque<JobRunner>> queues = new HashMap<>();
 
   /**
@@ -100,11 +100,29 @@ public final class JobQueues {
 
   synchronized void leave(JobRunner job) {
     Deque<JobRunner> queue = queues.get(name(job));
-    if (queue == null || !queue.remove(job)) {
+    if (queue != null && queue.remove(job)) {
+      proceed(name(job));
+    }
+  }
+
+  /** Gives the jobs of this job's note a queue of their own, until none of them is left. */
+  synchronized void separate(JobRunner job) {
+    List<String> common = name(job);
+    Deque<JobRunner> queue = queues.get(common);
+    if (common.equals(separateName(job)) || queue == null || !queue.contains(job)) {
       return;
     }
+    Deque<JobRunner> ofNote = new ArrayDeque<>(queue);
+    ofNote.removeIf(other -> !other.noteId().equals(job.noteId()));
+    queue.removeAll(ofNote);
+    queues.put(separateName(job), ofNote);
+    proceed(common);
+  }
+
+  private void proceed(List<String> name) {
+    Deque<JobRunner> queue = queues.get(name);
     if (queue.isEmpty()) {
-      queues.remove(name(job));
+      queues.remove(name);
     } else {
       begin(queue.element());
     }
@@ -116,8 +134,13 @@ public final class JobQueues {
     }
   }
 
-  private static List<String> name(JobRunner job) {
-    return Arrays.asList(job.record().group(), job.record().session());
+  private List<String> name(JobRunner job) {
+    List<String> separate = separateName(job);
+    return queues.containsKey(separate) ? separate : separate.subList(0, 2);
+  }
+
+  private static List<String> separateName(JobRunner job) {
+    return Arrays.asList(job.record().group(), job.record().session(), job.noteId());
   }
 
   /** Cancels jobs of one note for a user. None of them begins because an earlier one has ended. */
@@ -165,7 +188,7 @@ public final class JobQueues {
 
   private List<JobRunner> inGroup(String group) {
     return all().stream()
-        .filter(job -> group.equals(job.record().group()))
+        .filter(job -> group.equals(job.record().group()) && !job.life().isAside())
         .filter(job -> job.life().isIn(Phase.QUEUED, Phase.RUNNING))
         .collect(Collectors.toList());
   }

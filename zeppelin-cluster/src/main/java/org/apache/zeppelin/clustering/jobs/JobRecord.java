@@ -67,6 +67,7 @@ public final class JobRecord {
   /** The id of the REST call that waits for the result; null if none does. */
   private volatile String awaitedBy;
 
+  private volatile boolean unwatched;
   private volatile long epoch;
   private volatile boolean takesIds;
   private volatile boolean cancelled;
@@ -93,6 +94,7 @@ public final class JobRecord {
     copy.call = call;
     copy.noteCall = noteCall;
     copy.awaitedBy = awaitedBy;
+    copy.unwatched = unwatched;
     copy.epoch = epoch;
     copy.takesIds = takesIds;
     copy.cancelled = cancelled;
@@ -133,6 +135,16 @@ public final class JobRecord {
   /** The id by which a REST call finds the job at any owner of the note. */
   public Optional<String> awaitedBy() {
     return Optional.ofNullable(awaitedBy);
+  }
+
+  /** Call this before the job is saved or started. */
+  public void setWatched(boolean watched) {
+    unwatched = !watched;
+  }
+
+  /** True if a user has started the job in a page, and sees the notices about its machine. */
+  public boolean isWatched() {
+    return !unwatched;
   }
 
   public String paragraphId() {

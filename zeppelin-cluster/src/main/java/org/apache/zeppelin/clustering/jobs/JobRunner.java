@@ -98,6 +98,19 @@ public abstract class JobRunner {
     apply(queues.enter(this));
   }
 
+  /**
+   * For a job in its turn that has to wait long. The jobs of other notes pass it. Until {@link
+   * #resume}, it does not count as a job of its group, so a restart of the process does not end it.
+   */
+  public final void stepAside() {
+    life.setAside(true);
+    queues.separate(this);
+  }
+
+  public final void resume() {
+    life.setAside(false);
+  }
+
   /** Ends a job that needs no process, or cannot get one. */
   protected final void finish(Answer answer) {
     apply(life.answered(answer));

@@ -64,6 +64,11 @@ public interface LocalNotes {
     return idle(noteId);
   }
 
+  /** True if the code of the note only waits for its home, as it can on any other owner. */
+  default boolean waitsForHome(String noteId) {
+    return false;
+  }
+
   /**
    * True while no browser shows the note on this server, nothing in it runs, and the storage has
    * all of its content.

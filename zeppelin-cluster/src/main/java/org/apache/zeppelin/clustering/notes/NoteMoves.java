@@ -168,14 +168,15 @@ public final class NoteMoves {
   }
 
   private boolean giveAway(String noteId, boolean all) {
-    if (!all && !notes.canLeave(noteId)) {
+    // The home may be this server, whose drain would then wait until the code has failed.
+    if (!all && !notes.canLeave(noteId) && !notes.waitsForHome(noteId)) {
       return false;
     }
     boolean still = uses.close(noteId, handlingMillis);
     try {
       // The last request may have started a run.
       boolean idle = still && notes.canLeave(noteId);
-      if (!idle && !all) {
+      if (!idle && !all && !notes.waitsForHome(noteId)) {
         return false;
       }
       releaser.giveAway(noteId);

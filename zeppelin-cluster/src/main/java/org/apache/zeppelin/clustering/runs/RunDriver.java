@@ -345,6 +345,11 @@ public final class RunDriver {
     return false;
   }
 
+  /** The epoch of the group's process to which the run has sent a paragraph; otherwise 0. */
+  public synchronized long usedEpoch(String group) {
+    return group == null ? 0 : state.epochs.getOrDefault(group, 0L);
+  }
+
   /** Adds the text to {@link Run#warning}, once. The next commit includes it. */
   public synchronized void warn(String text) {
     String before = state.run.warning();

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.imports.ImportRequest;
@@ -36,6 +37,7 @@ public final class ClusterActions {
   private final Supplier<String> backupProgress;
   private final Supplier<Import> imports;
   private final int maxFileBytes;
+  private final UnaryOperator<String> drainWarning;
 
   /** Writes all notes to a directory on this server. */
   @FunctionalInterface
@@ -64,6 +66,7 @@ public final class ClusterActions {
 
   /**
    * @param imports fails if the cluster cannot import notes now
+   * @param drainWarning says what waits while the server with this id is drained; can be empty
    */
   public ClusterActions(
       Servers servers,
@@ -73,7 +76,9 @@ public final class ClusterActions {
       Backup backup,
       Supplier<String> backupProgress,
       Supplier<Import> imports,
-      int maxFileBytes) {
+      int maxFileBytes,
+      UnaryOperator<String> drainWarning) {
+    this.drainWarning = drainWarning;
     this.departed = departed;
     this.credentials = credentials;
     this.servers = servers;
@@ -267,7 +272,7 @@ public final class ClusterActions {
 
   Outcome drain(String server, JsonBody body) {
     servers.drain(server, processes(body));
-    return Outcome.DONE;
+    return Outcome.done(drainWarning.apply(server), null);
   }
 
   Outcome undrain(String server) {

@@ -183,7 +183,8 @@ final class Gateways implements AutoCloseable {
                     this::backUp,
                     services.storage()::backupProgress,
                     () -> joined.await().imports().ready(),
-                    services.config().get(Settings.IMPORT_MAX_BYTES)),
+                    services.config().get(Settings.IMPORT_MAX_BYTES),
+                    this::drainWarning),
                 new ProcessActions(
                     () -> joined.await().interpreters().cluster().control(),
                     this::startNext,
@@ -366,6 +367,10 @@ final class Gateways implements AutoCloseable {
   @Override
   public void close() {
     parts.close();
+  }
+
+  private String drainWarning(String server) {
+    return joined.present().map(it -> it.warming().scheduleHomes().warning(server)).orElse("");
   }
 
   private RunningProcess startNext(ProcessEntry former) throws IOException {

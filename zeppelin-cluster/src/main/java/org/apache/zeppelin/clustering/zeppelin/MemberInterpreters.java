@@ -60,6 +60,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.Silences;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Takeovers;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ThisMachine;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.UnwatchedJobs;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.YarnClient;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
@@ -103,6 +104,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final ConfParagraphs conf;
   private final Replacement replacement;
   private final LocalEffects effects;
+  private final UnwatchedJobs unwatched;
   private final InterpreterCloser closer;
   private final NextProcess next;
   private final ProcessLogs logs;
@@ -242,6 +244,7 @@ final class MemberInterpreters implements AutoCloseable {
     this.next = new NextProcess(cluster, services.metadata(), manager, versions);
     Forecast forecast = new Forecast(manager, configured.zeppelin(), next, versions);
     this.effects = new LocalEffects(cluster, forecast);
+    this.unwatched = new UnwatchedJobs(cluster, paragraph, forecast::neighbours);
     this.conf = new ConfParagraphs(cluster);
     this.provider =
         new InterpreterProcessProvider(
@@ -406,6 +409,10 @@ final class MemberInterpreters implements AutoCloseable {
 
   Replacement replacement() {
     return replacement;
+  }
+
+  UnwatchedJobs unwatched() {
+    return unwatched;
   }
 
   LocalEffects effects() {

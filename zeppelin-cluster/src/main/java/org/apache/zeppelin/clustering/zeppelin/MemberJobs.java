@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.RunGate;
@@ -165,6 +167,12 @@ final class MemberJobs implements JobServer {
   public boolean hasLostProcess(JobRecord job, Interpreter used) throws IOException {
     // A client session ends with its process. Nothing would stop the next one.
     return !isClientSession(job.group()) && interpreters.provider().hasLostProcess(used);
+  }
+
+  @Override
+  public void awaitHome(
+      Supplier<Optional<Interpreter>> interpreter, long usedEpoch, BooleanSupplier givesUp) {
+    interpreters.unwatched().awaitHome(interpreter, usedEpoch, givesUp);
   }
 
   @Override

@@ -185,7 +185,7 @@ final class ParagraphRuns implements ClusterRuns {
     called.removeIf(each -> each.getId().equals(caller));
     if (!called.isEmpty()) {
       contexts.admitStarts(noteId, called.size());
-      jobs.call(called, wholeNote);
+      jobs.call(called, caller, wholeNote);
     }
     return true;
   }

@@ -196,6 +196,13 @@ public class CommandsTest extends Terminal {
   }
 
   @Test
+  public void drainNamesTheSchedulesThatWait() {
+    server.on("POST servers/host2:6000/drain", 200, "OK", "These schedules wait: /Sales", "null");
+    assertEquals(err.toString(), 0, run("drain", "host2:6000"));
+    assertTrue(out.toString(), out.toString().startsWith("These schedules wait: /Sales."));
+  }
+
+  @Test
   public void drainReportsItsTimeLimit() {
     server.on("POST servers/host2:6000/drain", "null");
     assertEquals(ExitStatus.PROBLEM, run("drain", "host2:6000", "--wait", "--timeout", "0"));

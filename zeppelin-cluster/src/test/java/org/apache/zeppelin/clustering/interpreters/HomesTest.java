@@ -9,6 +9,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -163,6 +164,7 @@ public class HomesTest {
                     state,
                     server,
                     "s")
+                .setHost(Membership.host(server))
                 .setLauncher(server)));
   }
 
@@ -192,6 +194,101 @@ public class HomesTest {
 
   private String choose(GroupRequest request) throws IOException {
     return choice.next(request, Set.of(), List.of(), reason -> {}).orElseThrow();
+  }
+
+  /** Gives up at once. */
+  private HomeWaits.Wait unwatched(GroupRequest request, long usedEpoch, Config settings) {
+    return new HomeWaits(
+            metadata,
+            homes,
+            choice,
+            new WaitingStarts(() -> 0, new ProcessMetrics(() -> 0)),
+            settings.with(Settings.PLACEMENT_WAIT_MS, 0),
+            () -> 0)
+        .begin(() -> Optional.of(request), usedEpoch);
+  }
+
+  /** The error of a job that nobody watches; empty if it may go on. */
+  private String refusal(GroupRequest request) {
+    try {
+      unwatched(request, 0, Config.DEFAULTS).await(reason -> {});
+      return "";
+    } catch (IOException e) {
+      return e.getMessage();
+    }
+  }
+
+  @Test
+  public void anUnwatchedStartNeedsItsHomeOnlineAndWithRoom() throws IOException {
+    entries.set(Scopes.SHARED, "a");
+    GroupRequest run = request("ann", "N", true, List.of(SHARED));
+    assertEquals("", refusal(run));
+    assertEquals("a:1", choose(run.atHome()));
+
+    server("a", ServerState.DRAINING, 0, 0);
+    assertTrue(refusal(run), refusal(run).contains("but a:1 is DRAINING"));
+    server("a", ServerState.ONLINE, 0, 100);
+    assertTrue(refusal(run), refusal(run).contains("but a:1 memory"));
+    assertThrows(AwayFromHomeException.class, () -> choose(run.atHome()));
+    assertEquals(List.of("a"), HomeEntries.machines(metadata.local(), Scopes.SHARED));
+  }
+
+  @Test
+  public void anUnwatchedStartThatFailsAtHomeTriesNoOtherMachine() throws IOException {
+    entries.set(Scopes.SHARED, "a");
+    GroupRequest run = byHand("ann", "N", SHARED).atHome();
+    assertEquals(Optional.empty(), choice.next(run, Set.of("a:1"), List.of(), reason -> {}));
+  }
+
+  @Test
+  public void aSharedFolderOrAPolicyOfTheInterpreterNeedsNoHome() throws IOException {
+    entries.set(Scopes.SHARED, "a");
+    GroupRequest run = byHand("ann", "N", SHARED);
+    GroupRequest anywhere = run.within(run.scopes().placedBy(Optional.of("least-loaded")));
+    assertEquals("c:1", choose(anywhere.atHome()));
+
+    server("a", ServerState.DRAINING, 0, 0);
+    assertEquals("", refusal(anywhere));
+    Config shared = Config.DEFAULTS.with(Settings.WORKING_DIR, Optional.of(Path.of("/shared")));
+    HomeWaits.Wait wait = unwatched(run, 0, shared);
+    wait.await(reason -> {});
+    assertFalse(wait.needsHome());
+  }
+
+  @Test
+  public void aProcessThatAUserStartsElsewhereMeanwhileGetsNoUnwatchedJob() throws IOException {
+    entries.set(Scopes.SHARED, "a");
+    GroupRequest run = byHand("ann", "N", SHARED);
+    HomeWaits.Wait wait = unwatched(run, 0, Config.DEFAULTS);
+    wait.await(reason -> {});
+    putProcess(run, "c:1", ProcessState.RUNNING);
+    RunningProcess process =
+        RunningProcess.of(
+            metadata.local().row(Schema.PROCESSES, run.interpreterGroupId()).orElseThrow());
+
+    assertThrows(AwayFromHomeException.class, () -> wait.require(process));
+    assertTrue(wait.hasMissed());
+    assertTrue(refusal(run), refusal(run).contains("Restart the interpreter"));
+    assertTrue(unwatched(run, 0, Config.DEFAULTS).refusal().isPresent());
+    // A run keeps the process of its variables when an administrator changes the home.
+    assertEquals(Optional.empty(), unwatched(run, process.epoch(), Config.DEFAULTS).refusal());
+  }
+
+  @Test
+  public void aProcessAtItsOwnHomeServesANoteWithTwoHomes() throws IOException {
+    entries.set(Scopes.SHARED, "a");
+    entries.set("ann", "b");
+    assertEquals("b", start(byHand("ann", "M", PER_USER)));
+    assertEquals("", refusal(byHand("ann", "N", PER_USER, SHARED)));
+  }
+
+  @Test
+  public void noJobWaitsForALostMachineThatLacksItsLabel() {
+    entries.set(Scopes.SHARED, "a");
+    Scopes gpu = byHand("ann", "N", SHARED).scopes().homeOnly(Set.of("gpu"));
+    homes.rememberLabels();
+    metadata.apply(Commands.delete(Keys.server("a:1")));
+    assertEquals(List.of(), homes.machines(gpu));
   }
 
   private String notice(GroupRequest request) {

@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.jobs;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
 
 import java.util.Collections;
 import java.util.List;
@@ -63,6 +65,28 @@ public class JobQueuesTest {
     own.cancel(Cause.USER);
     step.awaitPhase(Phase.PREPARING);
     assertPhase(Phase.PREPARING, other);
+  }
+
+  @Test
+  public void onlyOtherNotesPassAJobThatHasSteppedAside() throws Exception {
+    TestJob first = start(record("p", "a"));
+    TestJob second = start(record("q", "a"));
+    TestJob other = new TestJob(queues, new JobList(""), record("p", "a"), "other");
+    other.start();
+    assertFalse(list.onlyWaitsAside());
+
+    first.stepAside();
+    TestJob third = start(record("r", "a"));
+    assertPhase(Phase.PREPARING, other);
+    assertPhase(Phase.QUEUED, second, third);
+    assertTrue(list.onlyWaitsAside());
+
+    first.resume();
+    first.send();
+    first.answer(Answer.SUCCESS);
+    second.awaitPhase(Phase.PREPARING);
+    assertPhase(Phase.QUEUED, third);
+    assertFalse(list.onlyWaitsAside());
   }
 
   @Test

@@ -28,7 +28,11 @@ public final class TestJob extends JobRunner {
 
   /** Adds the job, but does not start it. */
   public TestJob(JobQueues queues, JobList list, JobRecord record) {
-    super(queues, list, new JobLife(record), "note");
+    this(queues, list, record, "note");
+  }
+
+  TestJob(JobQueues queues, JobList list, JobRecord record, String noteId) {
+    super(queues, list, new JobLife(record), noteId);
     queues.add(this);
     list.add(life());
   }

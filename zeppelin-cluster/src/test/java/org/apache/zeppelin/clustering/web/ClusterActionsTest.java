@@ -37,7 +37,8 @@ public class ClusterActionsTest {
           },
           () -> "",
           Echo::new,
-          100);
+          100,
+          server -> "");
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.interpreters.placement;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -13,6 +14,7 @@ public final class PlacementRequest {
   private final Set<String> labels;
   private final String localServer;
   private final String scope;
+  private final Optional<String> policy;
 
   /**
    * @param setting name of the interpreter setting, for messages
@@ -24,6 +26,18 @@ public final class PlacementRequest {
    */
   public PlacementRequest(
       String setting, String user, Set<String> labels, String localServer, String scope) {
+    this(setting, user, labels, localServer, scope, Optional.empty());
+  }
+
+  /** As above, for an interpreter that can have a policy of its own. */
+  public PlacementRequest(
+      String setting,
+      String user,
+      Set<String> labels,
+      String localServer,
+      String scope,
+      Optional<String> policy) {
+    this.policy = policy;
     this.setting = Objects.requireNonNull(setting, "setting");
     this.user = Objects.requireNonNull(user, "user");
     this.labels = new TreeSet<>(labels);
@@ -46,6 +60,10 @@ public final class PlacementRequest {
 
   public String localServer() {
     return localServer;
+  }
+
+  Optional<String> policy() {
+    return policy;
   }
 
   public String scope() {

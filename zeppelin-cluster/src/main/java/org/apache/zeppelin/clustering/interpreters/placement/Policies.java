@@ -51,7 +51,7 @@ public final class Policies {
       Config settings, PlacementRequest request, List<Candidate> all) {
     Comparator<Candidate> leastLoaded =
         Comparator.comparingDouble(server -> load(settings, server) / server.weight());
-    switch (settings.get(Settings.PLACEMENT_POLICY)) {
+    switch (request.policy().orElse(settings.get(Settings.PLACEMENT_POLICY))) {
       case LEAST_LOADED:
         return leastLoaded;
       case SPREAD:

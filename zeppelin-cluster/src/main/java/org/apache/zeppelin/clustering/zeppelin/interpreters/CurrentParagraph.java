@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.HomeWaits;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.WaitListener;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
@@ -46,6 +47,9 @@ public final class CurrentParagraph {
 
     boolean preparationBroke;
 
+    /** Empty if a user watches the job. */
+    Optional<HomeWaits.Wait> home = Optional.empty();
+
     private Attempt(JobRunner job, Paragraph paragraph) {
       this.job = job;
       this.paragraph = paragraph;
@@ -53,6 +57,11 @@ public final class CurrentParagraph {
 
     public Answer failure() {
       return failure;
+    }
+
+    /** True if the job was not sent because of its home, and must wait for it again. */
+    public boolean hasMissedHome() {
+      return home.filter(HomeWaits.Wait::hasMissed).isPresent();
     }
 
     /** Why the interpreter has not opened, according to its process. No code has run then. */
@@ -92,6 +101,11 @@ public final class CurrentParagraph {
 
   Optional<Attempt> attempt() {
     return Optional.ofNullable(current.get());
+  }
+
+  /** Empty unless the calling thread's job may use a process only at its home. */
+  Optional<HomeWaits.Wait> home() {
+    return attempt().flatMap(attempt -> attempt.home).filter(HomeWaits.Wait::needsHome);
   }
 
   /** Empty if the calling thread runs no paragraph. */

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.AwayFromHomeException;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.LateApplications;
@@ -145,6 +146,10 @@ public final class InterpreterProcessProvider {
       // Read the URL after put(): the watch of the process reports only later changes to the group.
       cluster.processes().webUrlOf(present.process()).ifPresent(group::setWebUrl);
       return present.zeppelins();
+    } catch (AwayFromHomeException e) {
+      notice.remove();
+      paragraph.home().ifPresent(wait -> wait.miss(e));
+      throw e;
     } catch (MetadataException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -194,17 +199,19 @@ public final class InterpreterProcessProvider {
     String noteId = note.map(Note::getId).orElse("");
     Map<String, String> others =
         note.map(present -> neighbours.of(present, runner, group)).orElse(Map.of());
-    return new GroupRequest(
-            group.getId(),
-            setting.getId(),
-            setting.getName(),
-            user,
-            noteId,
-            strings(properties),
-            labels(properties),
-            groups.settingVersion(group))
-        .runBy(runner)
-        .within(SettingScopes.of(setting, group.getId(), runner, noteId, others));
+    GroupRequest request =
+        new GroupRequest(
+                group.getId(),
+                setting.getId(),
+                setting.getName(),
+                user,
+                noteId,
+                strings(properties),
+                labels(properties),
+                groups.settingVersion(group))
+            .runBy(runner)
+            .within(SettingScopes.of(setting, group.getId(), runner, noteId, others));
+    return paragraph.home().isPresent() ? request.atHome() : request;
   }
 
   static Set<String> labels(Properties properties) {
@@ -294,6 +301,7 @@ public final class InterpreterProcessProvider {
     boolean started = false;
     try {
       processOf(interpreter.getOrCreateInterpreterProcess(), place).ifPresent(paragraph::needs);
+      requireHome();
       if (place.isEmpty()) {
         return false;
       }
@@ -311,6 +319,15 @@ public final class InterpreterProcessProvider {
       if (!started) {
         output.end();
       }
+    }
+  }
+
+  /** A continued job may have been sent, and must get its result. */
+  private void requireHome() throws AwayFromHomeException {
+    if (paragraph.home().isPresent()
+        && paragraph.process().isPresent()
+        && !paragraph.recovering()) {
+      paragraph.home().get().require(paragraph.process().get());
     }
   }
 

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.Scopes;
 import org.apache.zeppelin.interpreter.InterpreterOption;
@@ -71,12 +72,13 @@ public final class SettingScopes {
     String note =
         noteId.isEmpty() && endsWithNote ? group.substring(group.lastIndexOf('-') + 1) : noteId;
     return new Scopes(
-        name(setting, user, note),
-        user,
-        note,
-        isolatedRun,
-        usesFiles(setting) && !setting.getOption().isExistingProcess(),
-        InterpreterProcessProvider.labels(setting.getJavaProperties()),
-        neighbours);
+            name(setting, user, note),
+            user,
+            note,
+            isolatedRun,
+            usesFiles(setting) && !setting.getOption().isExistingProcess(),
+            InterpreterProcessProvider.labels(setting.getJavaProperties()),
+            neighbours)
+        .placedBy(Settings.PLACEMENT_POLICY.validIn(NextProcess.properties(setting)));
   }
 }

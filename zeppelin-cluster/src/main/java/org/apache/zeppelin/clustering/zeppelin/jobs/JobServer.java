@@ -4,10 +4,13 @@ package org.apache.zeppelin.clustering.zeppelin.jobs;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.UnwatchedJobs;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
@@ -80,6 +83,10 @@ public interface JobServer {
 
   /** True if the calling thread's unsent job would get another process now. Blocks. */
   boolean hasLostProcess(JobRecord job, Interpreter used) throws IOException;
+
+  /** See {@link UnwatchedJobs#awaitHome}. */
+  void awaitHome(
+      Supplier<Optional<Interpreter>> interpreter, long usedEpoch, BooleanSupplier givesUp);
 
   boolean isSilent(String group);
 

@@ -34,6 +34,7 @@ import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
+import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
@@ -229,11 +230,16 @@ public final class Jobs {
           Code code = codeOf(shown, text).withValues(values);
           confirm(shared, code, user);
           JobLife life = describe(shown, code, user, session, true);
+          life.record().setWatched(isFromPage(context));
           context.callId().ifPresent(life.record()::awaitedBy);
           return saved(new ParagraphJob(this, life, shown, user));
         };
     context.starts(request);
     return () -> request.executed(context);
+  }
+
+  private static boolean isFromPage(RequestContext context) {
+    return context.requester().filter(Requester::isFromPage).isPresent();
   }
 
   /** Replaces {@code Paragraph.execute}. Returns false if a blocking job has not finished. */
@@ -242,6 +248,7 @@ public final class Jobs {
     ParagraphJob job = context.start().map(start -> ((Request) start).take(blocking)).orElse(null);
     if (job == null) {
       job = called(paragraph, session);
+      job.record().setWatched(isFromPage(context));
       refusalOfCall(job).ifPresent(job.life()::forbid);
       save(List.of(job));
     }
@@ -259,14 +266,23 @@ public final class Jobs {
   /**
    * Starts paragraphs of one note for {@code z.run}. Each begins after the end of the one before.
    *
+   * @param caller the id of the paragraph that makes the call; it can be in another note
    * @param wholeNote empty unless the call is a {@code z.runNote}
    * @throws IOException if the jobs are not saved, or their code is not confirmed
    */
-  public void call(List<Paragraph> paragraphs, Optional<JobRecord.NoteCall> wholeNote)
+  public void call(
+      List<Paragraph> paragraphs, String caller, Optional<JobRecord.NoteCall> wholeNote)
       throws IOException {
     List<ParagraphJob> jobs =
         paragraphs.stream().map(each -> called(each, null)).collect(Collectors.toList());
+    // A user who watches the caller sees the other paragraphs of its note, too.
+    boolean watched =
+        listOf(paragraphs.get(0).getNote()).all().stream()
+            .filter(JobLife::wasSent)
+            .map(JobLife::record)
+            .anyMatch(sent -> sent.paragraphId().equals(caller) && sent.isWatched());
     for (ParagraphJob job : jobs) {
+      job.record().setWatched(watched);
       Optional<String> refusal = refusalOfCall(job);
       if (refusal.isPresent()) {
         throw new IOException(refusal.get());

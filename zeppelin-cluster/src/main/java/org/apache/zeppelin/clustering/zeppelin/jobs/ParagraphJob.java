@@ -120,6 +120,9 @@ public final class ParagraphJob extends JobRunner {
   /** True if the end here is not the outcome, because the next owner continues the job. */
   private volatile boolean left;
 
+  /** The epoch of the process in which the job's run has its variables; 0 if there is none. */
+  private volatile long usedEpoch;
+
   ParagraphJob(Jobs jobs, JobLife life, Paragraph shown, AuthenticationInfo user) {
     super(jobs.queues, jobs.listOf(shown.getNote()), life, shown.getNote().getId());
     this.jobs = jobs;
@@ -140,6 +143,11 @@ public final class ParagraphJob extends JobRunner {
   /** A step that a previous owner has sent is not in the list yet, and will be first. */
   private boolean isFirst() {
     return list().isShown(life()) || !list().all().contains(life());
+  }
+
+  /** Call this before the start. The run goes on in that process, even if its home has changed. */
+  public void runHasUsed(long epoch) {
+    usedEpoch = epoch;
   }
 
   public Paragraph shown() {
@@ -272,7 +280,11 @@ public final class ParagraphJob extends JobRunner {
     try {
       result = null;
       beginProgress();
-      result = interpret();
+      InterpreterResult last;
+      do {
+        last = interpret();
+      } while (attempt.hasMissedHome());
+      result = last;
       if (result.code() == InterpreterResult.Code.ERROR && needsUnknownRoles()) {
         result = error("The paragraph has failed: " + UnknownRoles.reason(user.getUser()) + ".");
       }
@@ -347,6 +359,12 @@ public final class ParagraphJob extends JobRunner {
 
   private InterpreterResult interpret() throws Throwable {
     started = copy();
+    if (!record().isWatched() && record().kind() == JobRecord.Kind.CODE) {
+      server.awaitHome(
+          this::interpreter,
+          usedEpoch,
+          () -> life().hasStopped() || life().obstacle().isPresent() || isLost());
+    }
     // Both come before a process is started for the job.
     Optional<String> obstacle =
         life().isContinued()

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.NoRoomException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
@@ -405,6 +406,20 @@ public final class ZeppelinNotes implements LocalNotes {
           noteId,
           true,
           note -> !note.haveRunningOrPendingParagraphs() && !StoredJobs.areOpen(note));
+    } catch (IOException e) {
+      logUnread(noteId, e);
+      return false;
+    }
+  }
+
+  @Override
+  public boolean waitsForHome(String noteId) {
+    try {
+      return !busy.contains(noteId)
+          && unlessDamaged(
+              noteId,
+              false,
+              note -> StoredJobs.of(note).filter(JobList::onlyWaitsAside).isPresent());
     } catch (IOException e) {
       logUnread(noteId, e);
       return false;

@@ -732,6 +732,8 @@ public final class ZeppelinRun implements LocalRun {
       this.job = job;
       this.paragraph = job.shown();
       this.control = control;
+      job.record().setWatched(run.trigger() == Run.Trigger.BROWSER);
+      job.runHasUsed(control.usedEpoch(job.record().group()));
     }
 
     @SuppressWarnings("ReferenceEquality") // A reloaded note is equal.

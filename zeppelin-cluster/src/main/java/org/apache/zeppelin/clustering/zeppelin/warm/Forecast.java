@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.warm.Wish;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.NextProcess;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingScopes;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingVersions;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.UnwatchedJobs;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.interpreter.InterpreterInfo;
@@ -152,6 +153,22 @@ public final class Forecast {
       }
     }
     return groups;
+  }
+
+  /** The processes of a run that can have files on the machine of a server. Ignores %conf. */
+  List<GroupRequest> withLocalFiles(Note note, String user, String startTime) {
+    Map<String, String> groups = groups(note, user, startTime);
+    List<GroupRequest> requests = new ArrayList<>();
+    for (String id : named(note, new HashSet<>()).keySet()) {
+      InterpreterSetting setting = settings.get(id);
+      if (setting != null) {
+        String group = groupId(setting, user, note.getId(), startTime);
+        UnwatchedJobs.request(
+                setting, setting.getJavaProperties(), group, user, note.getId(), groups)
+            .ifPresent(requests::add);
+      }
+    }
+    return requests;
   }
 
   /** The text after the percent sign of each paragraph that can run; empty for the default. */

@@ -58,6 +58,11 @@ public final class WarmNotes {
     return stored(noteId).filter(copy -> copy.isCronSupported(configuration));
   }
 
+  /** The id stands for a note that was removed. */
+  String path(String noteId) {
+    return known.getNotesInfo().getOrDefault(noteId, noteId);
+  }
+
   /** Returns a copy from the storage; empty if there is no such note. */
   Optional<Note> stored(String noteId) throws IOException {
     String path = known.getNotesInfo().get(noteId);

@@ -93,6 +93,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
   private final Function<String, Set<String>> roles;
   private final Wishes wishes = new Wishes();
   private final Warmer warmer;
+  private final ScheduleHomes scheduleHomes;
   private final ScheduledExecutorService collecting = DaemonThreads.scheduler("cluster-wishes");
   private final Task warming;
 
@@ -136,6 +137,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
     this.runs = runs;
     this.roles = roles;
     this.warmer = new Warmer(services, cluster, wishes, warmUp, forecast::bytes);
+    this.scheduleHomes = new ScheduleHomes(cluster.homeWaits(), forecast, notes, runs);
     this.warming = services.servers().reconciler().action("warming", warmer::round);
   }
 
@@ -161,6 +163,10 @@ public final class Warming implements MetadataListener, AutoCloseable {
       LOGGER.info("Interpreters of a note not read note={}: {}", process.getNoteId(), e.toString());
       return Map.of();
     }
+  }
+
+  public ScheduleHomes scheduleHomes() {
+    return scheduleHomes;
   }
 
   /** Called when a browser has received a note. */

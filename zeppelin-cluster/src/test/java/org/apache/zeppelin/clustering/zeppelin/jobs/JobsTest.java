@@ -227,7 +227,7 @@ public class JobsTest {
               note.getParagraph(id).setAuthenticationInfo(new AuthenticationInfo("ann"));
             });
     JobRecord.NoteCall call = new JobRecord.NoteCall("bob", Optional.of(Run.Trigger.SCHEDULE));
-    jobs.call(List.of(note.getParagraph("p"), note.getParagraph("q")), Optional.of(call));
+    jobs.call(List.of(note.getParagraph("p"), note.getParagraph("q")), "caller", Optional.of(call));
     changeOwner();
     List<JobRecord> failed = new CopyOnWriteArrayList<>();
     jobs.onFailure((noteId, job) -> failed.add(job));
