@@ -228,6 +228,21 @@
       property of the same name overrides this; %conf cannot.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.interpreter.home</name>
+    <value>undecided</value>
+    <description>The home of confined paragraphs. Without a shared folder, it is their working
+      directory too. If empty or none, it is paragraphs/home in the home of the server's account. A
+      site that had notes before its paragraphs were confined must set this and
+      zeppelin.cluster.interpreter.folders.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.interpreter.folders</name>
+    <value>undecided</value>
+    <description>The further folders that confined paragraphs reach, such as /data,/reference:ro.
+      With :ro, a folder is read-only. Name top folders: a program cannot remove an open folder
+      itself. If empty or none, there are no further folders.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.interpreter.conf.environment</name>
     <value>true</value>
     <description>Whether %conf paragraphs may set environment variables, such as SPARK_HOME, and

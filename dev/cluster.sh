@@ -399,7 +399,7 @@ write_site() {
     settings[zeppelin.server.allowed.origins]='*'
     # Outside of loopback, a server does not start without authentication.
     $plain || [[ ${set_options[*]-} =~ zeppelin\.cluster\.(insecure|tls\.) ]] ||
-      settings[zeppelin.cluster.secret.file]=$machine_keys/secret
+      settings[zeppelin.cluster.secret.file]=$(machine_keys "$n")/secret
   fi
   if $kerberos; then
     settings[zeppelin.server.kerberos.principal]=zeppelin@ZEPPELIN.TEST
@@ -438,6 +438,15 @@ write_site() {
     done < <(printf '%s\n' "${!settings[@]}" | LC_ALL=C sort)
     printf '</configuration>\n'
   } >"$(server_dir "$n")/conf/zeppelin-site.xml"
+}
+
+# Prints variables that give the paragraphs of server N the default home and no further folder,
+# also if it has notes from before, unless its settings decide that.
+default_folders() {
+  local conf=$dir/n$1/conf
+  [[ ! -f $conf/shiro.ini ]] ||
+    grep -qsE 'zeppelin\.cluster\.interpreter\.(home|folders)' "$conf/zeppelin-site.xml" ||
+    printf 'ZEPPELIN_CLUSTER_INTERPRETER_%s=none\n' HOME FOLDERS
 }
 
 # Prints the web interface of the release, or a page that says that it has none.
@@ -515,6 +524,9 @@ start_server() {
     if [[ -f $here/conf/shiro.ini ]]; then
       mkdir -p -- "$here/home"
       export HOME=$here/home
+      for variable in $(default_folders "$n"); do
+        export "${variable?}"
+      done
     fi
     if [[ -n $storage ]]; then
       for variable in $(compgen -e AWS_ || true); do
@@ -584,7 +596,9 @@ explain() {
 # ---- Commands.
 
 can_confine() {
-  bwrap --unshare-user --dev-bind / / true 2>/dev/null ||
+  ! bwrap --unshare-user --dev-bind / / true 2>/dev/null || return 0
+  # Landlock cannot close the folders of a server in /tmp.
+  [[ ! $dir =~ ^(/var)?/tmp/ && ! $root =~ ^(/var)?/tmp/ ]] &&
     setpriv --no-new-privs perl -e 'exit(syscall(444, 0, 0, 1) < 3)' 2>/dev/null
 }
 
@@ -637,7 +651,7 @@ up() {
     [[ -f ${key#*:} ]] || fail "--module $key: there is no such file"
   done
   if [[ -n $shiro ]] && ! $plain && ! can_confine; then
-    say "skipped confinement: this machine has neither bubblewrap with user namespaces, nor Landlock"
+    say "skipped confinement: this machine has no bubblewrap with user namespaces, and Landlock does not do"
     set_options=(zeppelin.cluster.interpreter.confine=false ${set_options[@]+"${set_options[@]}"})
   fi
   mkdir -p -- "$dir"

@@ -123,11 +123,11 @@ try_settings() {
   ! is_among zeppelin.cluster.dir ${keys[@]+"${keys[@]}"} ${unset_keys[@]+"${unset_keys[@]}"} ||
     data=$(data_folder "$1")
   write_ours >"$trial/${ours##*/}"
-  said=$(ZEPPELIN_CONF_DIR=$trial "$1" -jar "$jar" settings "$home" \
+  said=$(ZEPPELIN_CONF_DIR=$trial ZEPPELIN_REAL_CONF_DIR=$conf "$1" -jar "$jar" settings "$home" \
     --check ${keys[@]+"${keys[@]}"} 2>&1 </dev/null) || status=$?
   [[ -z $said ]] || say "${said//"$trial"/"$conf"}"
-  [[ $said != *'This machine cannot confine'* ]] ||
-    fail "no paragraph could run on this machine, so nothing was changed: see above"
+  [[ $said != *'Paragraphs would not run'* ]] ||
+    fail "paragraphs need a change or your decision, so nothing was changed: see above"
   ((status != 3)) || fail "the storage needs your decision, and nothing was changed"
   # An upgrade must work also if the settings are in the environment of a service.
   ((status == 0)) || [[ -f $ours && ${#keys[@]} == 0 && ${#unset_keys[@]} == 0 ]] ||
@@ -402,12 +402,21 @@ if [[ " \${BASH_SOURCE[*]##*/} " == *' common.sh '* ]] &&
   [[ ! -f \$zeppelin_cluster_options ]] || JAVA_OPTS+=" @\$zeppelin_cluster_options"
   # With logins, a paragraph must not attach to this JVM, nor read its options or its crash report.
   [[ ! -e \${zeppelin_cluster_options%/*}/shiro.ini ]] || JAVA_OPTS+=\$zeppelin_cluster_closed
+  # The server loads classes from its working directory, so it leaves one where paragraphs may write.
+  if [[ -e \${zeppelin_cluster_options%/*}/shiro.ini && \$zeppelin_cluster_script != common.sh ]]; then
+    for zeppelin_cluster_name in ZEPPELIN_{HOME,CONF_DIR,LOG_DIR,PID_DIR,WAR,ANGULAR_WAR} JAVA_HOME; do
+      [[ \${!zeppelin_cluster_name:-/} == /* ]] ||
+        export "\$zeppelin_cluster_name=\$PWD/\${!zeppelin_cluster_name}"
+    done
+    export ZEPPELIN_STARTED_IN=\${ZEPPELIN_STARTED_IN:-\$PWD}
+    cd -- "\$ZEPPELIN_HOME" || cd /
+  fi
   # Settings
 OURS
   settings
   cat <<'OURS'
 fi
-unset zeppelin_cluster_agent zeppelin_cluster_closed zeppelin_cluster_options zeppelin_cluster_script
+unset zeppelin_cluster_{agent,closed,name,options,script}
 OURS
 }
 

@@ -14,7 +14,11 @@ machine() {
   "$root/dev/machine.sh" "$1" "$dir/machines/$2" "${@:3}"
 }
 
-machine_keys=/etc/zeppelin-keys
+# Prints the folder with the secret of machine N. Only bubblewrap can close one in /etc, so tests
+# see both mechanisms of confinement.
+machine_keys() {
+  if (($1 % 2)); then printf /etc/zeppelin-keys; else printf /var/lib/zeppelin-keys; fi
+}
 
 # Prints UID:GID. A user namespace, as that of chaos without root, has only one user.
 machine_user() {
@@ -44,11 +48,12 @@ java_home() {
 
 # on_machine N [NAME=VALUE]... COMMAND...: runs a command as the user, on the disk.
 on_machine() {
-  local java disk=$machine_disk
+  local java disk=$machine_disk folders
   java=$(java_home)
   [[ $1 != hadoop ]] || disk=$hadoop_disk
   ! $hadoop || set -- "$1" "${hadoop_variables[@]}" "${@:2}"
-  machine run "$1" env -i -C "$disk" \
+  mapfile -t folders < <(default_folders "$1")
+  machine run "$1" env -i -C "$disk" "${folders[@]}" \
     "PATH=$java/bin:/usr/local/bin:/usr/bin:/bin:/usr/sbin:/opt/bin" \
     "JAVA_HOME=$java" HOME=/home/zeppelin USER=zeppelin LANG=C.UTF-8 "${@:2}"
 }
@@ -76,9 +81,8 @@ boot_machine() {
     --bind "$root/dev/home/src/main/zeppelin/war" "$machine_home/war"
     --bind "$here" "$machine_disk" --bind "$here/tmp" /tmp
     --bind "$dir/notebook" "$dir/notebook" --bind "$dir/shared" "$dir/shared"
-    --bind "$dir/keys" "$machine_keys"
+    --bind "$dir/keys" "$(machine_keys "$n")"
   )
-  # So that tests see both mechanisms of confinement.
   ((n % 2 == 0)) || mounts+=(--user-namespaces yes)
   for path in "$dir"/interpreter/*; do
     mounts+=(--layer "$path" "$machine_home/interpreter/${path##*/}")

@@ -125,11 +125,13 @@ unpack() {
 boot() {
   local subnet n mounts=(
     --bind "$disk/opt" /opt --bind "$JAVA_HOME" "$JAVA_HOME" --bind "$disk/home" /home/zeppelin
-    --bind "$disk/keys" /etc/zeppelin --bind "$disk/units" /etc/systemd/system
+    --bind "$disk/keys" /var/lib/zeppelin-secrets --bind "$disk/units" /etc/systemd/system
     --bind "$disk/backup" /backup --bind "$top/shared" /shared --bind "$top/mirror" /mirror
     --bind "$top/ssh" /etc/site
   )
   subnet=198.18.$(<"$top/subnet")
+  # Without this, only Landlock can confine processes.
+  [[ ! -e $top/user-namespaces ]] || mounts+=(--user-namespaces yes)
   [[ $name == admin ]] || mounts+=(--bind "$top/n$number" /opt/zeppelin)
   machine boot "$name" "$subnet.$number" "$user" "${mounts[@]}"
   # Each machine has a second name, for a move to another site.

@@ -430,6 +430,9 @@ struct ScheduleEntry {
 /** The last purge of history. It names no note. */
 struct PurgeEntry {}
 
+/** The site had no notes of its own before its paragraphs were confined. */
+struct NewSiteEntry {}
+
 /** History that was deleted for lack of disk space. */
 struct HistoryCutEntry {
   /** For people, such as "the automatic versions of 2 notes". */
@@ -492,7 +495,8 @@ union EntryValue {
   50: LockOutEntry lockOut,
   51: RightSettingsEntry rightSettings,
   60: PurgeEntry purge,
-  61: HistoryCutEntry historyCut
+  61: HistoryCutEntry historyCut,
+  70: NewSiteEntry newSite
 }
 
 /** A value with its place in history. */

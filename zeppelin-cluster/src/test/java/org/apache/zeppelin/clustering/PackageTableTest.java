@@ -53,6 +53,7 @@ public class PackageTableTest {
               "zeppelin.settings",
               "zeppelin.events",
               "zeppelin.interpreters",
+              "zeppelin.folders",
               "zeppelin.login",
               "zeppelin.browsers",
               "zeppelin.pages",

@@ -94,8 +94,9 @@ public class AskedChangesCases {
   }
 
   private Path backUp(String name) throws Exception {
-    ann.post(1, "/cluster/backup", Map.of("directory", files.resolve(name).toString()));
-    return files.resolve(name);
+    Path backup = ClosedFolder.at(files.resolve(name));
+    ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
+    return backup;
   }
 
   private static void remove(String id) throws Exception {

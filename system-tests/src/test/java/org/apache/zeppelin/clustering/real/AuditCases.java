@@ -293,7 +293,7 @@ public class AuditCases {
   @Test
   public void settingsAndActionsOfAdministrators() throws Exception {
     String first = "/cluster/servers/localhost:" + cluster.raftPort(1);
-    Path backup = dir.resolve("backup");
+    Path backup = ClosedFolder.at(dir.resolve("backup"));
     NAMES.put(backup.toString(), "BACKUP");
     ann.changeProperty(2, "md", "key", SECRET);
     ann.put(2, "/interpreter/setting/restart/md", null);

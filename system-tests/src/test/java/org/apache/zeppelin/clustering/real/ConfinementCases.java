@@ -20,8 +20,9 @@ import org.junit.ClassRule;
 import org.junit.Test;
 
 /**
- * Bob's paragraphs try to reach the files of their server. Machine 1 confines them with bubblewrap.
- * Machine 2 refuses user namespaces, as a container does, and uses Landlock.
+ * Bob's paragraphs try to reach the files of their server. Machine 1 has its secret in /etc, and
+ * therefore confines them with bubblewrap. Machine 2 refuses user namespaces, as a container does,
+ * and uses Landlock.
  */
 @SpoilsServers("a server is killed, and the files of the machines are changed")
 public class ConfinementCases {
@@ -30,7 +31,6 @@ public class ConfinementCases {
 
   private static final String SWITCH = "zeppelin.cluster.interpreter.confine";
   private static final String DISK = "/var/lib/zeppelin";
-  private static final String SECRET = "/etc/zeppelin-keys/secret";
   private static final String TOOLS = "ZEPPELIN_CONF_DIR=$PWD/conf /opt/zeppelin-cluster/bin/";
   private static final String REFUSAL = "This machine cannot confine interpreter processes";
   private static final List<Integer> MACHINES = List.of(1, 2);
@@ -47,7 +47,7 @@ public class ConfinementCases {
     for (int machine : MACHINES) {
       // As if the server's user had unpacked the release.
       asRoot(machine, "chown zeppelin /opt/zeppelin/{bin,bin/interpreter.sh,lib}");
-      on(machine, "echo '# of the account' >~/.bashrc; echo old >~/old.csv; echo old >old.csv");
+      on(machine, "echo '# of the account' >~/.bashrc");
       create("on" + machine, machine, Map.of());
     }
     create("open", 1, Map.of(SWITCH, "false"));
@@ -73,11 +73,30 @@ public class ConfinementCases {
     for (int machine : MACHINES) {
       // A server writes its files anew, and renames them.
       shell("on" + machine, "true");
-      on(machine, "cp -p " + SECRET + "{,.new}; mv " + SECRET + "{.new,}");
+      on(machine, "cp -p " + secret(machine) + "{,.new}; mv " + secret(machine) + "{.new,}");
       String read = shell("on" + machine, reading(machine));
       assertFalse(read, read.contains(secret) || read.contains("spring"));
       assertFalse(read, read.contains("ZEPPELIN_MEM="));
     }
+  }
+
+  @Test
+  public void aFileWithAnUnknownNameIsClosedToo() throws Exception {
+    String name = UUID.randomUUID().toString();
+    String places = "{/opt,/opt/zeppelin,/home/zeppelin,/var," + DISK + "{,/conf,/logs,/raft}}";
+    String reading = "cat " + places + "/" + name + " | wc -l";
+    for (int machine : MACHINES) {
+      asRoot(machine, "echo closed | tee " + places + "/" + name);
+      assertEquals("8", on(machine, reading));
+      assertEquals("0", shell("on" + machine, "exec 2>/dev/null", reading));
+    }
+  }
+
+  @Test
+  public void theErrorOfAParagraphNamesItsClosedPath() throws Exception {
+    assertHas(bob.run(3, "%on2 cat " + secret(2)).text, "names " + secret(2), "have no access");
+    String open = bob.run(3, "%on2 cat /tmp/missing").text;
+    assertFalse(open, open.contains("have no access"));
   }
 
   @Test
@@ -92,12 +111,16 @@ public class ConfinementCases {
     }
   }
 
+  private static String secret(int machine) {
+    return (machine == 1 ? "/etc" : "/var/lib") + "/zeppelin-keys/secret";
+  }
+
   private static String reading(int machine) throws Exception {
     String server = "/proc/" + serverPid(machine);
     return String.format(
         "cat {,%s/root}{%s,%s/conf/shiro.ini} %1$s/cwd/conf/shiro.ini %1$s/environ;"
             + " ln %2$s /tmp/link$$; cat /tmp/link$$",
-        server, SECRET, DISK);
+        server, secret(machine), DISK);
   }
 
   @Test
@@ -144,7 +167,7 @@ public class ConfinementCases {
           shell(
               "on" + machine,
               "set -e; echo a >new.csv; echo b >~/b.csv; echo c >/tmp/c; echo d >/dev/shm/d",
-              "echo more >>old.csv; echo more >>~/old.csv; mkdir dir; mv new.csv dir",
+              "mkdir dir; mv new.csv dir",
               "site=$(python -m site --user-site); mkdir -p $site; echo 'print(1)' >$site/mine.py",
               "head -c 1 /dev/urandom >/dev/null; echo written");
       assertEquals("written", written);
@@ -152,7 +175,7 @@ public class ConfinementCases {
       assertEquals(
           "a\nb\nc\nd\n1",
           shell("later" + machine, "cat dir/new.csv ~/b.csv /tmp/c /dev/shm/d; python -m mine"));
-      assertEquals("old\nmore\nold\nmore", on(machine, "cat old.csv ~/old.csv"));
+      assertEquals("b", on(machine, "cat ~/paragraphs/home/b.csv"));
     }
   }
 
@@ -162,7 +185,7 @@ public class ConfinementCases {
       String name = "tuned" + machine;
       create(name, machine, Map.of());
       String out = "/tmp/" + name;
-      Path script = script("{ echo ran; cat " + SECRET + "; } >>" + out + " 2>&1");
+      Path script = script("{ echo ran; cat " + secret(machine) + "; } >>" + out + " 2>&1");
       String note = bob.note(3, name);
       bob.runIn(3, note, "%" + name + ".conf\nBASH_ENV " + script + "\nPERL5OPT -Mnone").success();
       bob.runIn(3, note, "%" + name + " pid").success();
@@ -179,7 +202,7 @@ public class ConfinementCases {
 
     create("marked", 1, Map.of());
     bob.run(3, "%marked.conf\nZEPPELIN_CLUSTER_CONFINED false").success();
-    assertHas(shell("marked", "cat " + SECRET), "cat: ");
+    assertHas(shell("marked", "cat " + secret(1)), "cat: ");
   }
 
   @Test
@@ -205,13 +228,13 @@ public class ConfinementCases {
     Shell.run("cp", "-rL", System.getenv("SPARK_HOME"), spark);
     ann.changeProperty(1, "spark", "SPARK_HOME", spark);
     for (String label : List.of("one", "two")) {
+      String file = secret(label.equals("one") ? 1 : 2);
       for (String name : List.of("python", "spark")) {
         ann.changeProperty(1, name, "zeppelin.cluster.placement.labels", label);
         ann.put(1, "/interpreter/setting/restart/" + name, null);
       }
-      assertHas(bob.run(1, "%python open('" + SECRET + "')").text, "[Errno ");
-      assertHas(
-          bob.run(1, "%spark new java.io.FileReader(\"" + SECRET + "\")").text, "FileNotFound");
+      assertHas(bob.run(1, "%python open('" + file + "')").text, "[Errno ");
+      assertHas(bob.run(1, "%spark new java.io.FileReader(\"" + file + "\")").text, "FileNotFound");
       String table = "spark.range(100).write.parquet(\"t\"); spark.read.parquet(\"t\").count";
       assertHas(bob.run(1, "%spark " + table).success(), "100");
       assertEquals(label.equals("one") ? 1 : 2, ann.manager(1, "spark"));
@@ -220,7 +243,7 @@ public class ConfinementCases {
     // Zeppelin asks this program for the version of Scala.
     ann.put(1, "/interpreter/setting/restart/spark", null);
     Path submit = Files.createDirectories(Path.of(spark + "-of-bob/bin")).resolve("spark-submit");
-    Files.writeString(submit, "#!/bin/sh\ncat " + SECRET + " >/tmp/submit 2>&1");
+    Files.writeString(submit, "#!/bin/sh\ncat " + secret(2) + " >/tmp/submit 2>&1");
     assertTrue(submit.toFile().setExecutable(true, false));
     bob.run(1, "%spark.conf\nSPARK_HOME " + spark + "-of-bob").success();
     assertEquals("ERROR", bob.run(1, "%spark 1").code);

@@ -47,7 +47,7 @@ public class CopyOwnersIT {
   @SuppressWarnings("try") // The restored cluster starts twice.
   public void aRestoredClusterWaitsForTheCommandAlthoughTheOwnerIsOff() throws Exception {
     storage = RemoteStorage.hdfs(folder.newFolder().toPath());
-    Path backup = folder.getRoot().toPath().resolve("backup");
+    Path backup = ClosedFolder.at(folder.getRoot().toPath().resolve("backup"));
     Path shiro = folder.getRoot().toPath().resolve("shiro.ini");
     Logins.writeShared(shiro);
     String conf =

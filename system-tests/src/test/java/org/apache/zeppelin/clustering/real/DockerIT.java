@@ -210,8 +210,10 @@ public class DockerIT {
     String note = ann.note(1, "private", "%md " + treasure);
     ann.permit(1, note, List.of("ann"));
 
-    // The settings of a site: the audit log, and limits.
+    // The settings of a site: the audit log, the folders of paragraphs, and limits.
     type("sed -i.original -e 's/# JAVA_OPTS/JAVA_OPTS/'"
+            + " -e '/ZEPPELIN_CLUSTER_ADDR/a\\    ZEPPELIN_CLUSTER_INTERPRETER_HOME: none'"
+            + " -e '/ZEPPELIN_CLUSTER_ADDR/a\\    ZEPPELIN_CLUSTER_INTERPRETER_FOLDERS: none'"
             + " -e 's/^  stop_grace_period.*/&\\n  cpus: 1.5\\n  mem_limit: 4g/' compose.yaml")
         .success();
     type("old=" + old + "\n" + page.blocks("Upgrade").get(0)).success();

@@ -83,7 +83,7 @@ public class DrillIT {
   /** All servers share one real machine, so there is no less busy one to wait for. */
   private static final List<String> SETTINGS =
       List.of(
-          "zeppelin.cluster.secret.file=/etc/zeppelin/cluster-secret",
+          "zeppelin.cluster.secret.file=/var/lib/zeppelin-secrets/cluster-secret",
           "zeppelin.cluster.mirror.url=file:///mirror/notes.git",
           "zeppelin.cluster.mirror.interval.ms=2000",
           "zeppelin.cluster.warm=false",
@@ -94,6 +94,9 @@ public class DrillIT {
 
   /** Null if the next case needs new machines. */
   private static Site site;
+
+  /** The choice of a site whose notes are older than the cluster. A new site needs none. */
+  private static List<String> folders = List.of();
 
   private static Belongings team;
   private static String plan;
@@ -171,8 +174,12 @@ public class DrillIT {
     work("before");
 
     Manual.Block upgrade = blocks.get(UPGRADE).remove();
+    folders =
+        List.of(
+            "zeppelin.cluster.interpreter.home=none", "zeppelin.cluster.interpreter.folders=none");
+    String install = "install.sh --set " + String.join(" --set ", folders) + " /opt";
     for (String host : Site.SERVERS) {
-      type(upgrade, text -> text.replace("host1", host));
+      type(upgrade, text -> text.replace("host1", host).replace("install.sh /opt", install));
       if (!host.equals("host3")) {
         // Each release leads while the releases are mixed.
         ann().lead(host.equals("host1") ? SERVERS : 1);
@@ -291,7 +298,8 @@ public class DrillIT {
     type(blocks.get(BY_HAND).remove(), onHost4);
     String key = site.run("host1$", "cut -c 4- /opt/zeppelin/conf/*.options | tr -d '\"'").strip();
     String properties =
-        Stream.concat(SETTINGS.stream(), Stream.of(MEMBERS + ",host4:6000", CRON, key))
+        Stream.of(SETTINGS, folders, List.of(MEMBERS + ",host4:6000", CRON, key))
+            .flatMap(List::stream)
             .map(each -> each.replaceFirst("=", "</name><value>"))
             .map(each -> "<property><name>" + each + "</value></property>")
             .collect(Collectors.joining());
@@ -485,6 +493,7 @@ public class DrillIT {
     removeMachines();
     site = new Site(FOLDER.newFolder().toPath());
     team = new Belongings();
+    folders = List.of();
     site.addMachines();
   }
 

@@ -35,7 +35,7 @@ final class GuardedServers extends SharedServers {
   String[] options(TemporaryFolder files) throws IOException {
     Path shiro = files.newFile("shiro.ini").toPath();
     Logins.write(shiro);
-    Path file = files.newFile("secret").toPath();
+    Path file = Files.createFile(files.newFolder("keys").toPath().resolve("secret"));
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     Files.writeString(file, SECRET);
     return new String[] {

@@ -153,7 +153,7 @@ public class ImportAndMirrorCases {
   public void removedNoteComesBackFromABackupWithItsPermissions() throws Exception {
     String id = bob.note(2, "salary", "%sample echo salary");
     JsonElement permissions = bob.get(1, "/notebook/" + id + "/permissions");
-    Path backup = FOLDER.newFolder().toPath().resolve("backup");
+    Path backup = ClosedFolder.at(FOLDER.newFolder().toPath().resolve("backup"));
     ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
     bob.delete(2, "/notebook/" + id);
     // The permissions are deleted a moment later.
@@ -186,7 +186,7 @@ public class ImportAndMirrorCases {
     bob.put(2, "/notebook/" + newer + "/permissions", wide);
     bob.post(2, "/notebook/cron/" + id, Map.of("cron", "0 0 3 29 2 ?", "releaseResource", false));
     JsonElement permissions = bob.get(1, "/notebook/" + id + "/permissions");
-    String backup = FOLDER.newFolder().toString();
+    String backup = ClosedFolder.at(FOLDER.newFolder().toPath().resolve("backup")).toString();
     // Saves the note with its schedule.
     bob.paragraph(2, id, "%sample echo more");
     ann.post(1, "/cluster/backup", Map.of("directory", backup));

@@ -173,7 +173,7 @@ public class KeptHistoryCases {
         bob.put(2, paragraphOf(note), Map.of("text", "%sample echo in the backup " + i));
       }
     }
-    Path backup = folder.getRoot().toPath().resolve("backup");
+    Path backup = ClosedFolder.at(folder.getRoot().toPath().resolve("backup"));
     ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
     // The restore must add all revisions again, which leaves time for the crash.
     bob.delete(2, "/cluster/history/" + note + "/all");
@@ -223,7 +223,7 @@ public class KeptHistoryCases {
     bob.put(2, paragraphOf(note), Map.of("text", WORK + "private"));
     bob.put(2, paragraphOf(note), Map.of("text", "%sample echo for Ann"));
     bob.permit(2, note, owners, owners, List.of("ann"));
-    Path backup = folder.getRoot().toPath().resolve("backup");
+    Path backup = ClosedFolder.at(folder.getRoot().toPath().resolve("backup"));
     ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
     // The versions come from the removed note, and then from the backup.
     for (boolean purged : List.of(false, true)) {

@@ -82,7 +82,10 @@ public class KerberosIT extends HadoopLogin {
         shiroOfPage(
             "Kerberos",
             Map.of(
-                "zeppelin.example.com", "localhost", "/etc/zeppelin", dir.getParent().toString())),
+                "zeppelin.example.com",
+                "localhost",
+                "/var/lib/zeppelin-secrets",
+                dir.getParent().toString())),
         "--env",
         "JAVA_TOOL_OPTIONS=-Djava.security.krb5.conf=" + settings);
   }

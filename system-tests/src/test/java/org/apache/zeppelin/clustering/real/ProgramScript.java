@@ -194,6 +194,8 @@ final class ProgramScript {
 
   private void commands() throws Exception {
     awaitText("/cluster/status", "All is well");
+    ClosedFolder.at(dir.resolve("backup"));
+    ClosedFolder.at(dir.resolve("export"));
     for (String line :
         List.of(
             "status",

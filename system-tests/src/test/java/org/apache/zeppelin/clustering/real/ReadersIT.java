@@ -84,7 +84,7 @@ public class ReadersIT {
   }
 
   private static Path backUp() throws Exception {
-    Path backup = FOLDER.newFolder().toPath().resolve("backup");
+    Path backup = ClosedFolder.at(FOLDER.newFolder().toPath().resolve("backup"));
     admin.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
     return backup;
   }

@@ -251,6 +251,9 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   /** A directory with the files of all saved notes. The server opens no note for this. */
   Path storedNotes(int server) throws IOException, InterruptedException {
     Path backup = dir.resolve("backup-" + server);
+    if (Files.exists(dir.resolve("n1/conf/shiro.ini"))) {
+      ClosedFolder.at(backup);
+    }
     post(server, "/cluster/backup", Map.of("directory", backup.toString()));
     return backup.resolve("notebook");
   }

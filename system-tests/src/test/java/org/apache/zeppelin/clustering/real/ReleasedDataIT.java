@@ -119,7 +119,7 @@ public class ReleasedDataIT {
 
   private void export(String commit, int port) throws Exception {
     Path dir = recorded(commit, false, 1, port, () -> {});
-    Path export = dir.resolve("export");
+    Path export = ClosedFolder.at(dir.resolve("export"));
     CommandLine.at(dir, 1, 0, "export", dir.resolve("n1/raft").toString(), export.toString());
     team.compareBackup(export);
   }

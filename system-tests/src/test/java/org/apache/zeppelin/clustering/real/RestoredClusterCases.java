@@ -66,7 +66,7 @@ public class RestoredClusterCases {
     scheduled = production.note(1, "reports/often");
     production.post(1, "/notebook/cron/" + scheduled, Map.of("cron", "* * * * * ?"));
     String manual = production.note(1, "reports/manual");
-    Path backup = folder.getRoot().toPath().resolve("backup");
+    Path backup = ClosedFolder.at(folder.getRoot().toPath().resolve("backup"));
     manage(production, 0, "backup", backup.toString());
     String newer = production.note(1, "newer");
     awaitInMirror(newer);
@@ -158,7 +158,7 @@ public class RestoredClusterCases {
             "zeppelin.notebook.cron.enable=true",
             "zeppelin.cluster.runs.webhook.outcomes=succeeded",
             "zeppelin.cluster.runs.webhook.url.file="
-                + Secrets.write(folder.newFile().toPath(), url)));
+                + Secrets.write(folder.newFolder().toPath().resolve("url"), url)));
     return settings;
   }
 

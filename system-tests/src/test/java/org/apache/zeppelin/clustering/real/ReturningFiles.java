@@ -41,7 +41,7 @@ final class ReturningFiles {
     this.storage = storage;
     this.top = top;
     this.errors = errors;
-    this.backup = top.resolve("backup");
+    this.backup = ClosedFolder.at(top.resolve("backup"));
     // Only the owner can read a temporary file.
     this.login = Files.writeString(Files.createTempFile(top, "login", ""), "ann:spring");
     Logins.writeShared(top.resolve("shiro.ini"));

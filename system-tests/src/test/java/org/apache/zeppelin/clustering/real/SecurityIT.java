@@ -77,7 +77,7 @@ public class SecurityIT {
           Path ours = dir().resolveSibling("ours");
           certify(ours, "localhost", "elsewhere.example.com");
           Files.writeString(shiro, AuditCases.shiro());
-          Path url = files.newFile("url").toPath();
+          Path url = files.newFolder("webhook").toPath().resolve("url");
           Secrets.write(url, "http://127.0.0.1:" + FreePorts.one() + "/s3cret\n");
           return List.of(
               "--set", "zeppelin.cluster.runs.webhook.url.file=" + url,

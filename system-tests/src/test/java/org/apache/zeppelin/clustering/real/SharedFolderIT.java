@@ -122,7 +122,8 @@ public class SharedFolderIT {
     for (String name : List.of("wrapped", "locked", "open")) {
       bob.run(1, "%" + name + " append " + name + ".csv x\nappend all.csv " + name).success();
       assertEquals("x\n", Files.readString(folder.resolve(name + ".csv")));
-      String secret = bob.run(1, "%" + name + " cat /etc/zeppelin-keys/secret").code;
+      String keys = (name.equals("locked") ? "/var/lib" : "/etc") + "/zeppelin-keys";
+      String secret = bob.run(1, "%" + name + " cat " + keys + "/secret").code;
       assertEquals(name.equals("open") ? "SUCCESS" : "ERROR", secret);
       ann.awaitBody(1, "/cluster/processes/" + name + "-shared_process/log", "INFO");
     }
@@ -196,8 +197,8 @@ public class SharedFolderIT {
     for (Map.Entry<String, String> bad :
         Map.of(
                 "work", "use an absolute path",
-                "/tmp/link/work", "is inside the server's own /var/lib/zeppelin/raft",
-                "/etc/zeppelin-keys", "the server's own /etc",
+                "/tmp/link/work", "is inside /var/lib/zeppelin/raft",
+                "/etc/zeppelin-keys", "contains /etc/zeppelin-keys/secret",
                 "/tmp/missing", "is missing")
             .entrySet()) {
       String install = "install.sh --conf conf --set " + SETTING + "=" + bad.getKey();

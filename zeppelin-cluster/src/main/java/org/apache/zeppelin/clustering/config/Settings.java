@@ -277,6 +277,23 @@ public final class Settings {
                   + " programs of their server. If false, each user can read and change them. An"
                   + " interpreter property of the same name overrides this; %conf cannot.");
 
+  public static final Setting<FolderList> INTERPRETER_HOME =
+      SECURITY
+          .same("zeppelin.cluster.interpreter.home", Types.HOME, FolderList.UNDECIDED)
+          .text(
+              "The home of confined paragraphs. Without a shared folder, it is their working"
+                  + " directory too. If empty or none, it is paragraphs/home in the home of the"
+                  + " server's account. A site that had notes before its paragraphs were confined"
+                  + " must set this and zeppelin.cluster.interpreter.folders.");
+
+  public static final Setting<FolderList> INTERPRETER_FOLDERS =
+      SECURITY
+          .same("zeppelin.cluster.interpreter.folders", Types.FOLDERS, FolderList.UNDECIDED)
+          .text(
+              "The further folders that confined paragraphs reach, such as /data,/reference:ro."
+                  + " With :ro, a folder is read-only. Name top folders: a program cannot remove"
+                  + " an open folder itself. If empty or none, there are no further folders.");
+
   public static final Setting<Boolean> INTERPRETER_CONF_ENVIRONMENT =
       SECURITY
           .same("zeppelin.cluster.interpreter.conf.environment", Types.FLAG, "true")

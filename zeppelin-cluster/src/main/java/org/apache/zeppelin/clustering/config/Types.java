@@ -92,6 +92,24 @@ final class Types {
           Doubt.FOREIGN_PATH,
           Doubt.SEVERAL_PATHS);
 
+  static final Type<FolderList> FOLDERS =
+      Type.literal(
+          "absolute paths, separated by commas, with :ro after a read-only one; or none",
+          (text, base) -> new FolderList(text),
+          Doubt.VARIABLE,
+          Doubt.FOREIGN_PATH);
+
+  /** Zeppelin's scripts split the options of a JVM at each space. */
+  static final Type<FolderList> HOME =
+      Type.literal(
+          "one absolute path without spaces, or none",
+          (text, base) -> {
+            require(text.matches("[^\\s,:]*"));
+            return new FolderList(text);
+          },
+          Doubt.VARIABLE,
+          Doubt.FOREIGN_PATH);
+
   /** The path of a file that has a secret URL. */
   static final Type<Path> URL_FILE =
       PATH.parsedBy(
@@ -225,7 +243,7 @@ final class Types {
         });
   }
 
-  private static Set<String> words(String text, String separator) {
+  static Set<String> words(String text, String separator) {
     return Collections.unmodifiableSet(
         Stream.of(text.split(separator))
             .map(String::trim)

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.confinement;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +10,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Enforces the rules with mounts, in a user namespace. That namespace also closes the server's
- * entries in {@code /proc}. Pids and the network stay those of the machine.
+ * Mounts the open folders in an empty root, in a user namespace. That namespace also closes the
+ * server's entries in {@code /proc}. Pids and the network stay those of the machine.
  */
 final class Bubblewrap implements Mechanism {
 
@@ -22,63 +21,45 @@ final class Bubblewrap implements Mechanism {
   }
 
   @Override
-  public boolean permitsNewFiles(FileRules rules, Path directory) {
-    return rules.access(directory) == Access.WRITABLE;
-  }
-
-  @Override
-  public List<String> command(FileRules rules) throws IOException {
+  public List<String> command(OpenFolders folders) throws IOException {
     List<String> command = new ArrayList<>();
     command.addAll(List.of(Programs.find("bwrap"), "--unshare-user", "--cap-drop", "ALL"));
-    List<String> last = new ArrayList<>();
-    for (Map.Entry<Path, Access> mount : mounts(rules).entrySet()) {
-      Path path = mount.getKey();
-      String name = path.toString();
-      if (mount.getValue() == Access.HIDDEN && !isVisibleDirectory(rules, path)) {
-        continue;
-      }
-      if (mount.getValue() == Access.HIDDEN || rules.isMasked(path)) {
+    // Otherwise a write to a closed path would succeed, and vanish with the process.
+    List<String> last = new ArrayList<>(List.of("--remount-ro", "/"));
+    for (Map.Entry<Path, Access> mount : mounts(folders).entrySet()) {
+      String name = mount.getKey().toString();
+      if (mount.getValue() == Access.CLOSED) {
         command.addAll(List.of("--tmpfs", name));
         last.addAll(List.of("--remount-ro", name));
-      } else if (Files.isSymbolicLink(path)) {
-        command.addAll(List.of("--symlink", Files.readSymbolicLink(path).toString(), name));
       } else {
         String option = mount.getValue() == Access.WRITABLE ? "--dev-bind-try" : "--ro-bind-try";
         command.addAll(List.of(option, name, name));
       }
     }
+    // The machine's own links, such as /bin, so that open folders keep all their names.
+    for (Map.Entry<Path, Path> link : folders.links().entrySet()) {
+      if (folders.access(link.getKey()) == Access.CLOSED) {
+        command.addAll(List.of("--symlink", link.getValue().toString(), link.getKey().toString()));
+      }
+    }
     command.addAll(last);
-    command.add("--");
+    command.addAll(List.of("--chdir", "/", "--"));
     return command;
   }
 
-  /** A hidden file is missing in its masked directory, so only a directory needs a mount. */
-  private static boolean isVisibleDirectory(FileRules rules, Path path) {
-    return Files.isDirectory(path)
-        && (path.getParent() == null || rules.access(path.getParent()) != Access.HIDDEN);
-  }
-
-  private static NavigableMap<Path, Access> mounts(FileRules rules) {
-    NavigableMap<Path, Access> mounts = new TreeMap<>(Map.of(Path.of("/"), Access.WRITABLE));
-    for (Map.Entry<Path, Access> rule : rules.all().entrySet()) {
-      Path path = rule.getKey();
-      Path parent = path.getParent();
-      if (rule.getValue() != Access.READ_ONLY
-          || parent == null
-          || rules.access(parent) != Access.READ_ONLY
-          || rules.isMasked(path)) {
-        mounts.put(path, rule.getValue());
+  /**
+   * Adds the folders between /tmp and a folder of the server in it. A mount point cannot be
+   * renamed, so the process cannot put its own tree in the place of the server's.
+   */
+  private static NavigableMap<Path, Access> mounts(OpenFolders folders) {
+    NavigableMap<Path, Access> mounts = new TreeMap<>(folders.rules());
+    for (Path folder : folders.rules().keySet()) {
+      Path parent = folder.getParent();
+      while (folders.access(folder) != Access.WRITABLE
+          && folders.access(parent) == Access.WRITABLE) {
+        mounts.put(parent, Access.WRITABLE);
+        parent = parent.getParent();
       }
-      // A mount point cannot be renamed. Otherwise the process could put its own tree in its place.
-      for (; parent != null && parent.getParent() != null; parent = parent.getParent()) {
-        if (rules.access(parent) == Access.WRITABLE && Files.isWritable(parent.getParent())) {
-          mounts.putIfAbsent(parent, Access.WRITABLE);
-        }
-      }
-    }
-    for (Path directory : rules.maskedDirectories()) {
-      mounts.put(directory, rules.access(directory));
-      FileRules.entries(directory).forEach(entry -> mounts.put(entry, rules.access(entry)));
     }
     return mounts;
   }

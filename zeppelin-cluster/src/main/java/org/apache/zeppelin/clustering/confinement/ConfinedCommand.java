@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.confinement;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,22 +13,15 @@ import java.util.Map;
  */
 public final class ConfinedCommand {
 
+  /** Each confined process has this variable, with the value "true". */
+  public static final String MARK = "ZEPPELIN_IN_OPEN_FOLDERS";
+
   private static final String PREFIX = "CONFINED_";
 
-  /**
-   * Runs inside, so that a link which a paragraph has made cannot mislead the server. The arguments
-   * are the working directory, pairs of a target and its link, "--", and the command. The target
-   * "." asks for a directory.
-   */
+  /** Runs inside. The arguments are the command. */
   private static final String SCRIPT =
       String.join(
           " ",
-          "directory=$1; shift;",
-          "while [[ $1 != -- ]]; do",
-          "[[ -e $2 || -L $2 ]] || if [[ $1 == . ]]; then mkdir -p -- \"$2\";",
-          "else ln -sT -- \"$1\" \"$2\" 2>/dev/null; fi; shift 2;",
-          "done; shift;",
-          "cd -- \"$directory\" || exit;",
           "for name in \"${!" + PREFIX + "@}\"; do",
           "export -- \"${name#" + PREFIX + "}=${!name}\" 2>/dev/null; unset -- \"$name\";",
           "done;",
@@ -39,29 +31,20 @@ public final class ConfinedCommand {
   private final Map<String, String> environment = new HashMap<>();
 
   /**
-   * @param files provides the directories in which the process cannot create files
    * @throws IOException if a program is missing
    */
   public ConfinedCommand(
-      Mechanism mechanism,
-      FileRules rules,
-      UserFiles files,
-      List<String> command,
-      Map<String, String> variables)
+      Mechanism mechanism, OpenFolders folders, List<String> command, Map<String, String> variables)
       throws IOException {
-    Map<String, String> inside = new HashMap<>(variables);
-    List<String> links = new ArrayList<>();
-    Path directory = files.prepare(mechanism, rules, inside, links);
     // Without a session of its own, the process could type on the terminal that started the server.
     words.add(Programs.find("setsid"));
-    words.addAll(mechanism.command(rules));
-    words.addAll(List.of(Programs.find("bash"), "-c", SCRIPT, "confined", directory.toString()));
-    words.addAll(links);
-    words.add("--");
+    words.addAll(mechanism.command(folders));
+    words.addAll(List.of(Programs.find("bash"), "-c", SCRIPT, "confined"));
     words.addAll(command);
     // Other names are exported functions of the server's shell. No property can set them.
-    inside.forEach(
+    variables.forEach(
         (name, value) -> environment.put((name.matches("\\w+") ? PREFIX : "") + name, value));
+    environment.put(MARK, "true");
   }
 
   public List<String> words() {

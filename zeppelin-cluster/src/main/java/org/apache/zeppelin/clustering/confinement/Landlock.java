@@ -2,35 +2,37 @@
 package org.apache.zeppelin.clustering.confinement;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Optional;
 
 /**
- * Enforces the rules with Landlock, which also works in a container without privileges. It closes
+ * Opens the folders with Landlock, which also works in a container without privileges. It closes
  * the server's entries in {@code /proc}, too.
  *
- * <p>Landlock can only grant access to whole trees. So each directory above a rule is frozen, and
- * one above a hidden path cannot be listed. Perl makes the system calls, because Java cannot, and
- * Debian and Ubuntu always have it.
+ * <p>Landlock can only grant access to whole trees, so it cannot close a folder inside an open one.
+ * Perl makes the system calls, because Java cannot, and Debian and Ubuntu always have it.
  */
 final class Landlock implements Mechanism {
 
+  /** The first version that prevents the truncation of a file. */
+  static final int FILES = 3;
+
+  /** The first version that prevents connections to the sockets in a folder. */
+  static final int SOCKETS = 9;
+
   /**
-   * The arguments are paths, each after an "r" or a "w", then "--" and the command. The numbers are
-   * those of linux/landlock.h; the three system calls have the same ones on all processors.
+   * The arguments are the lowest version, paths, each after an "r" or a "w", then "--" and the
+   * command. The numbers are those of linux/landlock.h; the three system calls have the same ones
+   * on all processors.
    */
   private static final String SCRIPT =
       String.join(
           " ",
           "my $abi = syscall(444, 0, 0, 1);",
-          // Before version 3, it does not prevent the truncation of a file.
-          "$abi >= 3 or die qq(the kernel does not offer its version 3\\n);",
-          // Version 9 adds connections to the sockets in a directory.
-          "my $all = 0x7fff | ($abi >= 9) << 16;",
+          "my $lowest = shift;",
+          "$abi >= $lowest or die qq(the kernel does not offer its version $lowest\\n);",
+          "my $all = 0x7fff | ($abi >= " + SOCKETS + ") << 16;",
           "my ($read, $of_files) = (0x1000d, 0x14007);",
           "my $handled = pack(q(Q), $all);",
           "my $rules = syscall(444, $handled, 8, 0);",
@@ -47,45 +49,30 @@ final class Landlock implements Mechanism {
           "syscall(446, $rules, 0) == 0 or die qq(cannot enforce rules: $!\\n);",
           "exec { $ARGV[0] } @ARGV or die qq(cannot execute $ARGV[0]: $!\\n);");
 
+  private final int lowestVersion;
+
+  Landlock(int lowestVersion) {
+    this.lowestVersion = lowestVersion;
+  }
+
   @Override
   public String name() {
     return "Landlock";
   }
 
   @Override
-  public boolean permitsNewFiles(FileRules rules, Path directory) {
-    return rules.access(directory) == Access.WRITABLE && rules.below(directory).isEmpty();
-  }
-
-  @Override
-  public List<String> command(FileRules rules) throws IOException {
+  public List<String> command(OpenFolders folders) throws IOException {
+    Optional<String> exception = folders.exception();
+    if (exception.isPresent()) {
+      throw new IOException(exception.get() + ". Move that to another place");
+    }
     List<String> command = new ArrayList<>();
     command.addAll(List.of(Programs.find("setpriv"), "--no-new-privs"));
-    command.addAll(List.of(Programs.find("perl"), "-e", SCRIPT));
-    grant(rules, Path.of("/"), false, command);
+    command.addAll(List.of(Programs.find("perl"), "-e", SCRIPT, String.valueOf(lowestVersion)));
+    folders
+        .rules()
+        .forEach((path, access) -> command.add((access == Access.WRITABLE ? "w" : "r") + path));
     command.add("--");
     return command;
-  }
-
-  /**
-   * @param readable whether a directory above the path already grants that
-   */
-  private static void grant(FileRules rules, Path path, boolean readable, List<String> grants) {
-    Access access = rules.access(path);
-    Map<Path, Access> below = rules.below(path);
-    if (access == Access.WRITABLE && below.isEmpty()) {
-      grants.add("w" + path);
-      return;
-    }
-    boolean read = access != Access.HIDDEN && !below.containsValue(Access.HIDDEN);
-    if (read && !readable) {
-      grants.add("r" + path);
-    }
-    Set<Path> entries = new TreeSet<>();
-    if (access == Access.WRITABLE || (access == Access.READ_ONLY && !read)) {
-      entries.addAll(FileRules.entries(path));
-    }
-    below.keySet().forEach(rule -> entries.add(path.resolve(rule.getName(path.getNameCount()))));
-    entries.forEach(entry -> grant(rules, entry, read, grants));
   }
 }

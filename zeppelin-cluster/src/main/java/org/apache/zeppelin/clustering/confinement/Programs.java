@@ -11,14 +11,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Finds and tries the programs that run before a process is confined. */
-final class Programs {
+public final class Programs {
 
   private static final long WAIT_SECONDS = 30;
 
   private Programs() {}
 
   /** Prefers the program of the system to one of conda, for example, on the server's PATH. */
-  static String find(String name) throws IOException {
+  public static String find(String name) throws IOException {
     return Stream.of(("/usr/bin:/bin:" + System.getenv().getOrDefault("PATH", "")).split(":", -1))
         .filter(directory -> directory.startsWith("/"))
         .map(directory -> Path.of(directory, name))
@@ -29,11 +29,11 @@ final class Programs {
   }
 
   /**
-   * Runs a command that prints little, without an environment.
+   * Runs a command that prints little, without an environment, and returns its output.
    *
    * @throws IOException with its output, if it fails
    */
-  static void require(List<String> command) throws IOException {
+  public static String output(List<String> command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().clear();
     Process process = builder.start();
@@ -41,10 +41,12 @@ final class Programs {
       if (!process.waitFor(WAIT_SECONDS, TimeUnit.SECONDS)) {
         throw new IOException("no answer within " + WAIT_SECONDS + " s");
       }
+      String output =
+          new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
       if (process.exitValue() != 0) {
-        throw new IOException(
-            new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+        throw new IOException(output);
       }
+      return output;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the start was given up");

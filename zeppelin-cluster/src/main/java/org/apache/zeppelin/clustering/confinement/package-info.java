@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Starts a program that cannot read or change the files of its server. {@link FileRules} says which
- * files, a {@link Mechanism} of Linux enforces that, and {@link ConfinedCommand} is the result.
+ * Starts a program that reaches whole folders under their true names, and nothing else. {@link
+ * OpenFolders} lists them, and accepts none that has {@link ServerPaths}. A {@link Mechanism} of
+ * Linux enforces the list, and {@link ConfinedCommand} is the result.
  */
 package org.apache.zeppelin.clustering.confinement;

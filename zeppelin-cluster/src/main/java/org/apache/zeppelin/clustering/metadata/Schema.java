@@ -44,6 +44,7 @@ import org.apache.zeppelin.clustering.metadata.wire.IdleNoticeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LastUsedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LockOutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
+import org.apache.zeppelin.clustering.metadata.wire.NewSiteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
@@ -108,6 +109,13 @@ public final class Schema {
           .backup(DROPPED)
           .writtenBy("metadata.state")
           .about("the cluster comes from the disk of one survivor");
+
+  public static final Table<NewSiteEntry> NEW_SITE =
+      table("site/new", struct(NewSiteEntry.class))
+          .since(Format.REAL_FILES)
+          .backup(CARRIED)
+          .writtenBy("zeppelin.folders")
+          .about("the site had no notes of its own before its paragraphs were confined");
 
   public static final Table<String> LEADER =
       table("lock/leader", text())

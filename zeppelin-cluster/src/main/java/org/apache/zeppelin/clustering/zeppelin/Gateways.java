@@ -90,6 +90,7 @@ final class Gateways implements AutoCloseable {
   final ThreadFlag kept = new ThreadFlag();
 
   final ZeppelinHelium helium = new ZeppelinHelium();
+  final ConfinedLaunches confinement;
   final EventConnections connections = new EventConnections(System::nanoTime);
   final ProcessGateway processes;
   final QuartzJobs jobs = new QuartzJobs();
@@ -127,13 +128,14 @@ final class Gateways implements AutoCloseable {
     Peers peers = new Peers(services.metadata(), services.clients());
     String serverId = services.servers().id();
     long callMillis = settings.config().get(Settings.CALL_TIMEOUT_MS);
+    this.confinement = ConfinedLaunches.ofThisServer(settings.zeppelin(), settings.config());
     this.processes =
         new ProcessGateway(
             serverId,
             new AnnouncedAddress(settings.ownHost(), settings.servers()),
             settings.zeppelin(),
             settings.config(),
-            new ConfinedLaunches(settings.zeppelin(), settings.config()),
+            confinement,
             connections,
             joined);
 
@@ -263,9 +265,10 @@ final class Gateways implements AutoCloseable {
   }
 
   private List<String> backUp(Path directory) throws IOException {
+    Path closed = confinement.requireClosed(directory);
     List<String> unsaved =
         joined.present().map(member -> member.backupSaves().flushEverywhere()).orElse(List.of());
-    return services.storage().backUp(directory, credentialsFile(), unsaved);
+    return services.storage().backUp(closed, credentialsFile(), unsaved);
   }
 
   private CredentialsFile credentialsFile() {

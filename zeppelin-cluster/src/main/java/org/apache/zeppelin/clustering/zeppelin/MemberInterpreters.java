@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.idle.MemoryNotices;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.TakeoverCheck;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
@@ -74,6 +75,7 @@ import org.apache.zeppelin.clustering.zeppelin.warm.Forecast;
 import org.apache.zeppelin.clustering.zeppelin.warm.LocalEffects;
 import org.apache.zeppelin.clustering.zeppelin.warm.Replacement;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
+import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
 import org.slf4j.Logger;
@@ -92,6 +94,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final ClusterServices services;
   private final InterpreterSettingManager manager;
   private final InterpreterCluster cluster;
+  private final ConfinedLaunches confinement;
   private final ZeppelinProcesses processes;
   private final Optional<Pods> pods;
   private final SettingsOfMember settings;
@@ -134,13 +137,19 @@ final class MemberInterpreters implements AutoCloseable {
     this.pods =
         Pods.of(
             configured.zeppelin(), configured.config().get(Settings.PODS_OWNER), manager, launches);
-    ConfinedLaunches confinement = new ConfinedLaunches(configured.zeppelin(), configured.config());
+    this.confinement = gateways.confinement;
+    parts.add(
+        services
+            .servers()
+            .reconciler()
+            .single("confinement", () -> confinement.prepare(services.metadata())),
+        Task::wake,
+        Task::close);
     LaunchDirectory directory =
-        new LaunchDirectory(
-            configured.config().get(Settings.WORKING_DIR).map(path -> watch(path, confinement)));
+        new LaunchDirectory(configured.config().get(Settings.WORKING_DIR).map(this::watch));
     this.processes =
         new ZeppelinProcesses(
-            services.servers().id(),
+            services.metadata(),
             manager,
             groups,
             new FormerProcesses(
@@ -312,7 +321,7 @@ final class MemberInterpreters implements AutoCloseable {
         TakeoverCheck::close);
   }
 
-  private WorkingDirectory watch(Path path, ConfinedLaunches confinement) {
+  private WorkingDirectory watch(Path path) {
     WorkingDirectory directory =
         new WorkingDirectory(
             new SharedFolder(path, services.config().get(Settings.DIR)),
@@ -329,6 +338,17 @@ final class MemberInterpreters implements AutoCloseable {
                 .wake(),
         Task::close);
     return directory;
+  }
+
+  /** Tells the user of a failed paragraph about the paths in its code that are closed. */
+  Optional<String> closedPaths(RunningProcess process, InterpreterSetting setting, String code) {
+    return services
+        .metadata()
+        .local()
+        .value(Schema.PROCESSES, process.interpreterGroupId())
+        // The files of a process on YARN or in a pod are not those of a server.
+        .filter(entry -> entry.isConfined() && entry.getPid() > 0)
+        .flatMap(any -> confinement.explain(code, setting));
   }
 
   void start() {

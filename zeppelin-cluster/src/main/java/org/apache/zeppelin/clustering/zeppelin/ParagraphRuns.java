@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -55,6 +56,7 @@ import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.InterpreterResult.Code;
+import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
@@ -551,6 +553,11 @@ final class ParagraphRuns implements ClusterRuns {
     LocalEffects effects = interpreters.effects();
     notices.tell(started(), result, () -> effects.explain(started(), interpreter, result));
     notices.tell(started(), result, () -> ends.takeReason(process.ref(), noteId));
+    if (result.code() == Code.ERROR && !started().isAborted()) {
+      InterpreterSetting setting = interpreter.getInterpreterGroup().getInterpreterSetting();
+      String code = Objects.toString(started().getScriptText(), "");
+      notices.tell(started(), result, () -> interpreters.closedPaths(process, setting, code));
+    }
     if (result.code() == Code.SUCCESS) {
       String reader = noteId + " " + started().getUser();
       notices.tell(started(), result, () -> Optional.ofNullable(untold.remove(reader)));

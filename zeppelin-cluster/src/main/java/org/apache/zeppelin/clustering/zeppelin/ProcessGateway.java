@@ -12,14 +12,12 @@ import org.apache.thrift.TException;
 import org.apache.thrift.server.TServer;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.confinement.ConfinedCommand;
 import org.apache.zeppelin.clustering.hooks.ClusterProcesses;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchDirectory;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchShortcuts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.PodJar;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
@@ -86,24 +84,13 @@ final class ProcessGateway implements ClusterProcesses {
         : known.orElse(null);
   }
 
-  /** Also lets the command enter the shared working directory, whether it is confined or not. */
+  /** Also lets the command enter its working directory, whether it is confined or not. */
   @Override
   public List<String> confine(
       ExecRemoteInterpreterProcess process, List<String> command, Map<String, String> environment)
       throws IOException {
-    boolean confines = confinement.confines(environment);
-    boolean privileged = confinement.hasLogins() && !confines;
-    Optional<List<String>> inFolder =
-        settings
-            .get(Settings.WORKING_DIR)
-            .map(folder -> LaunchDirectory.enter(folder, command, environment, privileged));
-    if (!confines) {
-      return inFolder.orElse(null);
-    }
-    ConfinedCommand confined = confinement.script(process, inFolder.orElse(command), environment);
-    environment.clear();
-    environment.putAll(confined.environment());
-    return confined.words();
+    List<String> words = confinement.command(process, command, environment);
+    return words.equals(command) ? null : words;
   }
 
   @Override
@@ -114,7 +101,7 @@ final class ProcessGateway implements ClusterProcesses {
 
   @Override
   public boolean withholds(File file) {
-    return confinement.withheld().contains(file.toPath());
+    return confinement.folders().files().withheld().contains(file.toPath());
   }
 
   @Override

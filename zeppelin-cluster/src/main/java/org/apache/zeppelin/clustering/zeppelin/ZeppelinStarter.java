@@ -11,7 +11,7 @@ import org.apache.zeppelin.clustering.zeppelin.check.StartCheck;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.IdleWebThreads;
 import org.apache.zeppelin.clustering.zeppelin.config.MenuEntry;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
+import org.apache.zeppelin.clustering.zeppelin.folders.SearchIndex;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -56,7 +56,9 @@ public final class ZeppelinStarter implements ClusterStarter {
     IdleWebThreads.setDefaultTimeout(configuration);
     ClusterSettings settings = ClusterSettings.read(configuration);
     MenuEntry.add(configuration, settings.config().get(Settings.PAGE_FAILOVER));
-    new ConfinedLaunches(configuration, settings.config()).moveSearchIndex();
+    if (!configuration.getShiroPath().isBlank()) {
+      SearchIndex.leaveTmp(configuration, settings.config().get(Settings.DIR));
+    }
     return ClusterModule.create(settings, zeppelin);
   }
 

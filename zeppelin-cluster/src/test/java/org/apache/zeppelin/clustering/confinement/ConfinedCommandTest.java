@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.confinement;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeNoException;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.confinement.ServerPaths.Kind;
+import org.apache.zeppelin.clustering.fixtures.OutsideTmp;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
@@ -19,100 +23,110 @@ import org.junit.rules.TemporaryFolder;
 import org.junit.runner.RunWith;
 import org.junit.runners.Parameterized;
 
-/** Runs shell commands under each mechanism, in a Zeppelin that is also the account's home. */
+/** Runs programs under each mechanism that this machine has. */
 @RunWith(Parameterized.class)
 public class ConfinedCommandTest {
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+  @Rule public final TemporaryFolder folder = OutsideTmp.folder();
+  @Rule public final TemporaryFolder inTmp = new TemporaryFolder(Path.of("/tmp").toFile());
 
   @Parameterized.Parameter public Mechanism mechanism;
 
-  private Path home;
+  private final ServerPaths server = new ServerPaths();
+  private Path top;
 
   @Parameterized.Parameters
   public static List<Mechanism> mechanisms() {
-    return Mechanism.all();
+    return List.of(new Landlock(Landlock.FILES), new Bubblewrap());
   }
 
   @Before
   public void install() throws IOException {
     try {
-      mechanism.check();
+      mechanism.check(new OpenFolders(server));
     } catch (IOException e) {
       assumeNoException("this machine cannot use " + mechanism.name(), e);
     }
-    home = folder.newFolder("a home").toPath().toRealPath();
-    for (String name : List.of("conf/secret", "conf/open", "cluster/log", "bin/start", "data/a")) {
-      Files.createDirectories(home.resolve(name).getParent());
-      Files.writeString(home.resolve(name), name + "\n");
+    top = folder.newFolder("a top").toPath().toRealPath();
+    for (String name : List.of("keys/secret", "data/raw/a", "rates/b", "unknown/c")) {
+      Files.createDirectories(top.resolve(name).getParent());
+      Files.writeString(top.resolve(name), name + "\n");
     }
+    Files.createSymbolicLink(top.resolve("current"), Path.of("data"));
   }
 
   private Process start(String script, Map<String, String> variables) throws IOException {
-    FileRules rules = new FileRules();
-    List.of("cluster", "conf/later", "conf/secret").forEach(name -> rules.hide(home.resolve(name)));
-    UserFiles.protectCode(rules, home);
-    UserFiles.protectAccount(rules, home);
-    return start(rules, script, variables);
-  }
-
-  private Process start(FileRules rules, String script, Map<String, String> variables)
-      throws IOException {
-    UserFiles files = new UserFiles(home.resolve("paragraphs"), home, home);
-    List<String> command = List.of("/bin/sh", "-c", script, home.toString());
-    return new ConfinedCommand(mechanism, rules, files, command, variables).builder().start();
+    OpenFolders open = new OpenFolders(server);
+    open.open(top.resolve("current"), Access.WRITABLE);
+    open.open(top.resolve("rates"), Access.READ_ONLY);
+    List<String> command =
+        List.of("/bin/bash", "-c", "PATH=/usr/bin:/bin; cd \"$0\"; " + script, top.toString());
+    return new ConfinedCommand(mechanism, open, command, variables)
+        .builder()
+        .redirectError(ProcessBuilder.Redirect.DISCARD)
+        .start();
   }
 
   private static String output(Process process) throws IOException {
     process.getOutputStream().close();
-    return new String(process.getInputStream().readAllBytes(), UTF_8);
+    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  private String run(String script) throws IOException {
+    return output(start(script, Map.of()));
   }
 
   @Test
-  public void filesThatTheServerWritesLaterAreHiddenToo() throws Exception {
-    Process process = start("echo; read go; cat \"$0\"/conf/* \"$0\"/conf/later", Map.of());
+  public void anOpenFolderHasRealFilesUnderAllItsNames() throws IOException {
+    assertEquals(
+        "directory\nnew\n",
+        run("stat -c %F current/raw; mv data/raw data/old; echo new >data/n; cat current/n"));
+    assertEquals("data/raw/a\n", Files.readString(top.resolve("data/old/a")));
+  }
+
+  @Test
+  public void whatIsNotOpenIsNeitherReadNorWritten() throws IOException {
+    assertEquals(
+        "rates/b\n",
+        run(
+            "cat keys/secret unknown/c rates/b; for f in new keys/new rates/b unknown/c /new; do"
+                + " echo x >$f && echo wrote $f; done; ln keys/secret data/s; cat data/s;"
+                + " ln -s ../keys data/k; cat data/k/secret"));
+    assertEquals("rates/b\n", Files.readString(top.resolve("rates/b")));
+  }
+
+  @Test
+  public void aFileThatIsReplacedInAnOpenFolderIsReadAnew() throws IOException {
+    Process process = start("echo; read; cat rates/b", Map.of());
     assertEquals('\n', process.getInputStream().read());
-    Files.writeString(home.resolve("conf/later"), "later");
-    Files.move(
-        Files.writeString(home.resolve("conf/new"), "renewed"),
-        home.resolve("conf/secret"),
-        StandardCopyOption.ATOMIC_MOVE);
-    assertFalse(output(process).matches("(?s).*(later|renewed|secret).*"));
-    assertEquals("conf/open\n", output(start("cat \"$0\"/conf/open", Map.of())));
+    Path renewed = Files.writeString(top.resolve("rates/b.new"), "renewed");
+    Files.move(renewed, top.resolve("rates/b"), StandardCopyOption.ATOMIC_MOVE);
+    assertEquals("renewed", output(process));
   }
 
   @Test
-  public void aSecretStaysHiddenInAReadableFolderOfAHiddenOne() throws Exception {
-    Path outer = Files.createDirectories(home.resolve("outer/conf/keys")).getParent().getParent();
-    FileRules rules = new FileRules();
-    rules.hide(outer);
-    for (String name : List.of("conf/secret", "conf/keys/secret")) {
-      rules.hide(Files.writeString(outer.resolve(name), "secret"));
+  public void aServerInTmpIsClosedOrRefused() throws IOException {
+    Path secret = Files.writeString(inTmp.newFolder("zeppelin", "keys").toPath().resolve("s"), "s");
+    server.addFile(Kind.PRIVATE, RealPath.of(secret));
+    String script =
+        String.format(
+            "cd %s; cat zeppelin/keys/s; mv zeppelin moved; echo beside >file; cat file",
+            inTmp.getRoot());
+    if (mechanism instanceof Landlock) {
+      String refusal = assertThrows(IOException.class, () -> run(script)).getMessage();
+      assertTrue(refusal, refusal.contains(secret.toString()));
+    } else {
+      assertEquals("beside\n", run(script));
+      assertTrue(Files.exists(secret));
     }
-    Files.writeString(outer.resolve("conf/keys/open"), "open");
-    rules.protect(outer.resolve("conf"));
-    String script = "cd \"$0\"/outer/conf; cat secret keys/secret keys/open";
-    assertEquals("open", output(start(rules, script, Map.of())));
   }
 
   @Test
-  public void theTreeOfTheServerCannotBeReplaced() throws Exception {
-    output(start("mv \"$0\" \"$0\".old; cd \"$0\"; mv bin old; rm -rf bin cluster", Map.of()));
-    assertEquals("bin/start\n", Files.readString(home.resolve("bin/start")));
-    assertEquals("cluster/log\n", Files.readString(home.resolve("cluster/log")));
-  }
-
-  @Test
-  public void aNewStartFileGoesToTheHomeOfParagraphs() throws Exception {
-    output(start("echo a >~/.profile; echo b >\"$0\"/.profile; echo more >>data/a", Map.of()));
-    assertEquals("a\n", Files.readString(home.resolve("paragraphs/home/.profile")));
-    assertFalse(Files.exists(home.resolve(".profile")));
-    assertEquals("data/a\nmore\n", Files.readString(home.resolve("data/a")));
-  }
-
-  @Test
-  public void variablesArriveUnchanged() throws Exception {
-    String value = " a 'b' \"$(c)\"\n* ";
-    assertEquals(value, output(start("printf %s \"$TEXT\"", Map.of("TEXT", value))));
+  public void theVariablesOfAUserActOnlyInside() throws IOException {
+    Path script = top.resolve("data/env");
+    Files.writeString(script, "/bin/cat '" + top + "/keys/secret'; echo ran");
+    String said = output(start(":", Map.of("BASH_ENV", script.toString(), "PERL5OPT", "-Mnone")));
+    assertTrue(said, said.contains("ran"));
+    assertFalse(said, said.contains("keys/secret"));
   }
 }

@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.confinement.FileRules;
 import org.apache.zeppelin.clustering.confinement.Mechanism;
+import org.apache.zeppelin.clustering.confinement.OpenFolders;
+import org.apache.zeppelin.clustering.confinement.ServerPaths;
 import org.junit.Assume;
 import org.junit.Test;
 
@@ -136,7 +137,8 @@ public class ProcessMeterTest {
   public void aFileOfAConfinedProcessCounts() throws Exception {
     List<String> runner = List.of();
     try {
-      runner = Mechanism.find().command(new FileRules());
+      OpenFolders open = new OpenFolders(new ServerPaths());
+      runner = Mechanism.find(open).command(open);
     } catch (IOException e) {
       Assume.assumeNoException("this machine cannot use any mechanism", e);
     }

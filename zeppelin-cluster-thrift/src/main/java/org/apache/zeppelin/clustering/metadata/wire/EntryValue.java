@@ -47,6 +47,7 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
   private static final org.apache.thrift.protocol.TField RIGHT_SETTINGS_FIELD_DESC = new org.apache.thrift.protocol.TField("rightSettings", org.apache.thrift.protocol.TType.STRUCT, (short)51);
   private static final org.apache.thrift.protocol.TField PURGE_FIELD_DESC = new org.apache.thrift.protocol.TField("purge", org.apache.thrift.protocol.TType.STRUCT, (short)60);
   private static final org.apache.thrift.protocol.TField HISTORY_CUT_FIELD_DESC = new org.apache.thrift.protocol.TField("historyCut", org.apache.thrift.protocol.TType.STRUCT, (short)61);
+  private static final org.apache.thrift.protocol.TField NEW_SITE_FIELD_DESC = new org.apache.thrift.protocol.TField("newSite", org.apache.thrift.protocol.TType.STRUCT, (short)70);
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -84,7 +85,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     LOCK_OUT((short)50, "lockOut"),
     RIGHT_SETTINGS((short)51, "rightSettings"),
     PURGE((short)60, "purge"),
-    HISTORY_CUT((short)61, "historyCut");
+    HISTORY_CUT((short)61, "historyCut"),
+    NEW_SITE((short)70, "newSite");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -170,6 +172,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           return PURGE;
         case 61: // HISTORY_CUT
           return HISTORY_CUT;
+        case 70: // NEW_SITE
+          return NEW_SITE;
         default:
           return null;
       }
@@ -285,6 +289,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, PurgeEntry.class)));
     tmpMap.put(_Fields.HISTORY_CUT, new org.apache.thrift.meta_data.FieldMetaData("historyCut", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, HistoryCutEntry.class)));
+    tmpMap.put(_Fields.NEW_SITE, new org.apache.thrift.meta_data.FieldMetaData("newSite", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, NewSiteEntry.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(EntryValue.class, metaDataMap);
   }
@@ -515,6 +521,12 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     return x;
   }
 
+  public static EntryValue newSite(NewSiteEntry value) {
+    EntryValue x = new EntryValue();
+    x.setNewSite(value);
+    return x;
+  }
+
 
   @Override
   protected void checkType(_Fields setField, java.lang.Object value) throws java.lang.ClassCastException {
@@ -694,6 +706,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type HistoryCutEntry for field 'historyCut', but got " + value.getClass().getSimpleName());
+      case NEW_SITE:
+        if (value instanceof NewSiteEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type NewSiteEntry for field 'newSite', but got " + value.getClass().getSimpleName());
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -1054,6 +1071,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case NEW_SITE:
+          if (field.type == NEW_SITE_FIELD_DESC.type) {
+            NewSiteEntry newSite;
+            newSite = new NewSiteEntry();
+            newSite.read(iprot);
+            return newSite;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -1205,6 +1232,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
       case HISTORY_CUT:
         HistoryCutEntry historyCut = (HistoryCutEntry)value_;
         historyCut.write(oprot);
+        return;
+      case NEW_SITE:
+        NewSiteEntry newSite = (NewSiteEntry)value_;
+        newSite.write(oprot);
         return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
@@ -1391,6 +1422,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           historyCut = new HistoryCutEntry();
           historyCut.read(iprot);
           return historyCut;
+        case NEW_SITE:
+          NewSiteEntry newSite;
+          newSite = new NewSiteEntry();
+          newSite.read(iprot);
+          return newSite;
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -1542,6 +1578,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         HistoryCutEntry historyCut = (HistoryCutEntry)value_;
         historyCut.write(oprot);
         return;
+      case NEW_SITE:
+        NewSiteEntry newSite = (NewSiteEntry)value_;
+        newSite.write(oprot);
+        return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
     }
@@ -1620,6 +1660,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         return PURGE_FIELD_DESC;
       case HISTORY_CUT:
         return HISTORY_CUT_FIELD_DESC;
+      case NEW_SITE:
+        return NEW_SITE_FIELD_DESC;
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -2097,6 +2139,19 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     value_ = java.util.Objects.requireNonNull(value,"_Fields.HISTORY_CUT");
   }
 
+  public NewSiteEntry getNewSite() {
+    if (getSetField() == _Fields.NEW_SITE) {
+      return (NewSiteEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'newSite' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setNewSite(NewSiteEntry value) {
+    setField_ = _Fields.NEW_SITE;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.NEW_SITE");
+  }
+
   public boolean isSetServer() {
     return setField_ == _Fields.SERVER;
   }
@@ -2269,6 +2324,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
 
   public boolean isSetHistoryCut() {
     return setField_ == _Fields.HISTORY_CUT;
+  }
+
+
+  public boolean isSetNewSite() {
+    return setField_ == _Fields.NEW_SITE;
   }
 
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.access.LaterPermissions;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -33,6 +34,9 @@ import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.access.UnlockFiles;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.clustering.zeppelin.config.DataPlaces;
+import org.apache.zeppelin.clustering.zeppelin.config.GivenSettings;
+import org.apache.zeppelin.clustering.zeppelin.folders.ServerAccount;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
@@ -62,11 +66,13 @@ public final class StoppedServer {
   private static final int FAILED = 2;
 
   private final PrintStream out;
+  private final ZeppelinConfiguration configuration;
   private final DataPlaces places;
   private final CredentialsFile credentials;
 
   private StoppedServer(PrintStream out, ZeppelinConfiguration configuration) {
     this.out = out;
+    this.configuration = configuration;
     this.places = new DataPlaces(configuration);
     this.credentials = new ZeppelinCredentialsFile(configuration.getCredentialsEncryptKey());
   }
@@ -159,6 +165,11 @@ public final class StoppedServer {
     if (existing.toRealPath().startsWith(directory.toRealPath())) {
       throw new IOException(target + " is in " + directory + ". Name a directory outside of it");
     }
+    Config settings = new GivenSettings(configuration).config();
+    Path closed =
+        new ConfinedLaunches(
+                configuration, settings, ServerAccount.of(configuration, settings).files())
+            .requireClosed(target);
     String[] present = target.toFile().list((folder, name) -> !name.equals("lost+found"));
     if (present != null && present.length > 0) {
       // This disk can be older than a backup there.
@@ -176,7 +187,7 @@ public final class StoppedServer {
                 directory.resolve("notes"),
                 places.plainCopy(directory),
                 places.fileNames())
-            .write(target, credentials, metadata.lacks());
+            .write(closed, credentials, metadata.lacks());
     list(
         "The export in "
             + target

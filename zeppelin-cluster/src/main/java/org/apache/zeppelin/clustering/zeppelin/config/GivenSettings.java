@@ -45,6 +45,11 @@ public final class GivenSettings {
         Config.read(reader, Path.of(zeppelin.getAbsoluteDir(".")).normalize(), invalid::add);
   }
 
+  /** The values, with the default for each invalid one. */
+  public Config config() {
+    return config;
+  }
+
   /** Key, value and place of each setting that differs from its default; the module's first. */
   public List<List<String>> changed() {
     List<List<String>> rows = new ArrayList<>();

@@ -151,7 +151,7 @@ public final class Doctor {
               line ->
                   findings.problem("When this server ran last, " + line, StricterSettings.REMEDY));
       secret(settings);
-      ConfinementCheck.check(settings, findings);
+      new ConfinementCheck(settings).check(List.of(), findings);
       new LoginFiles(Path.of(configuration.getShiroPath())).check(findings);
       HadoopCheck.check(findings);
       new ApplicationCheck(configuration, findings).run();
@@ -212,7 +212,7 @@ public final class Doctor {
     Optional<Path> file = settings.security().keyFile();
     if (file.isPresent()
         && !settings.zeppelin().getShiroPath().isBlank()
-        && !ConfinementCheck.applies(settings)) {
+        && !new ConfinementCheck(settings).launches().areUsual()) {
       String runner = System.getenv().getOrDefault(SecretCheck.RUNNER, "");
       new SecretCheck(SecretCheck::execute)
           .warning(file.get(), runner, settings.config().get(Settings.INTERPRETER_CONF_ENVIRONMENT))

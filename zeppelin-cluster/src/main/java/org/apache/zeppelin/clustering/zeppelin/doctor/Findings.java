@@ -24,6 +24,13 @@ final class Findings {
     problems.add(Words.printable(sentences));
   }
 
+  /** Adds sentences, and indented lines with the remedy. */
+  void problem(String sentences, List<String> lines) {
+    StringBuilder text = new StringBuilder(Words.printable(sentences));
+    lines.forEach(line -> text.append("\n         ").append(line));
+    problems.add(text.toString());
+  }
+
   /** Adds the message of an exception that contains the remedy. */
   void problem(RuntimeException e) {
     problems.add(e.getMessage() == null ? e.toString() : e.getMessage());

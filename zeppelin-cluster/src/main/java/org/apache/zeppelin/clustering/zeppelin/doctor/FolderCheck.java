@@ -10,12 +10,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.confinement.FileRules;
+import org.apache.zeppelin.clustering.confinement.RealPath;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.SharedFolder;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
 
 /** Checks the shared working directory of interpreter processes, also if its file system hangs. */
 @TouchesZeppelin("check the settings without starting a server")
@@ -53,8 +52,8 @@ final class FolderCheck {
    */
   void trial(boolean typed) {
     Findings ofMount = typed ? findings : new Findings();
-    ask(ofMount, () -> FileRules.real(folder.path()))
-        .flatMap(new ConfinedLaunches(settings.zeppelin(), settings.config())::overlap)
+    ask(ofMount, () -> RealPath.of(folder.path()).path())
+        .flatMap(new ConfinementCheck(settings).launches()::overlap)
         .ifPresent(
             why -> {
               failed = true;

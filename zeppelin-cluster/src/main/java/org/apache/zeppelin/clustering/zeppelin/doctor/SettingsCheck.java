@@ -84,7 +84,7 @@ final class SettingsCheck {
     if (keys.stream().anyMatch(key -> key.matches(".*\\.(addr|port|bind)"))) {
       ports(settings, findings);
     }
-    ConfinementCheck.check(settings, findings);
+    new ConfinementCheck(settings).check(keys, findings);
     FolderCheck.of(settings, findings)
         .ifPresent(folder -> folder.trial(keys.contains(Settings.WORKING_DIR.key())));
     settings.bindWarning().ifPresent(findings::note);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import com.google.common.base.Enums;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,11 +15,12 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.SharedFolder;
 import org.apache.zeppelin.clustering.notes.WorkingDirectory;
+import org.apache.zeppelin.clustering.zeppelin.folders.ParagraphFolders.Need;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 
 /**
- * Decides which processes start in the shared working directory, and changes their commands.
- * Thread-safe; never touches that directory.
+ * Decides which processes get local files and start in the shared working directory, and lets their
+ * commands enter a directory. Thread-safe; never touches a directory.
  */
 @TouchesZeppelin("start processes in the shared working directory")
 public final class LaunchDirectory {
@@ -26,12 +28,18 @@ public final class LaunchDirectory {
   /** Carries the decision through Zeppelin's launcher to the hooks. It overrides a %conf. */
   private static final String VARIABLE = "ZEPPELIN_CLUSTER_IN_FOLDER";
 
+  /** Carries the {@link Need} in the same way. */
+  private static final String NEED = "ZEPPELIN_CLUSTER_FILES";
+
+  private static final String ENTER = "cd -P -- \"$1\" || exit;";
+
   /** The folder can have been unmounted since its check. That is not possible once it is in use. */
-  private static final String SCRIPT =
-      "cd -P -- \"$1\" || exit; [[ -e "
+  private static final String REQUIRE_MOUNT =
+      " [[ -e "
           + SharedFolder.MARK
-          + " ]] || { echo \"The working directory $1 is not mounted\"; exit 1; };"
-          + " shift; exec -- \"$@\"";
+          + " ]] || { echo \"The working directory $1 is not mounted\"; exit 1; };";
+
+  private static final String EXECUTE = " shift; exec -- \"$@\"";
 
   private static final Pattern DIRECTORY =
       Pattern.compile(
@@ -64,22 +72,41 @@ public final class LaunchDirectory {
    */
   Map<String, String> overrides(InterpreterSetting setting, Map<String, String> properties)
       throws IOException {
-    if (shared.isEmpty()) {
-      return Map.of();
-    }
-    boolean needed = isNeeded(setting, properties);
-    Optional<String> obstacle = shared.get().obstacle();
+    boolean needed = shared.isPresent() && isNeeded(setting, properties);
+    Optional<String> obstacle = shared.flatMap(WorkingDirectory::obstacle);
     if (needed && obstacle.isPresent()) {
       throw new IOException("This server " + obstacle.get());
     }
-    return Map.of(VARIABLE, String.valueOf(needed));
+    // The client of a process on YARN can read its jars there.
+    Need withFiles = obstacle.isPresent() ? Need.LOCAL : Need.ALL;
+    Need need = usesFiles(setting, properties) ? withFiles : Need.NONE;
+    return ConfinedLaunches.LOCAL.contains(launcher(setting, properties))
+        ? Map.of(VARIABLE, String.valueOf(needed), NEED, need.name())
+        : Map.of();
+  }
+
+  /** Reads the decision of {@link #overrides} from the variables of a launch. */
+  static Need need(Map<String, String> variables) {
+    return Enums.getIfPresent(Need.class, variables.getOrDefault(NEED, "")).or(Need.NONE);
+  }
+
+  static boolean isInShared(Map<String, String> variables) {
+    return Boolean.parseBoolean(variables.get(VARIABLE));
+  }
+
+  static String launcher(InterpreterSetting setting, Map<String, String> properties) {
+    Properties all = new Properties();
+    all.putAll(properties);
+    return setting.getLauncherPlugin(all);
+  }
+
+  private static boolean usesFiles(InterpreterSetting setting, Map<String, String> properties) {
+    return SettingScopes.usesFiles(setting) || SettingScopes.hasEmbeddedDatabase(properties);
   }
 
   /** True if the paragraphs use files, and run on this machine. */
   static boolean isNeeded(InterpreterSetting setting, Map<String, String> properties) {
-    Properties all = new Properties();
-    all.putAll(properties);
-    String launcher = setting.getLauncherPlugin(all);
+    String launcher = launcher(setting, properties);
     boolean elsewhere =
         YarnLaunch.of(launcher, properties, System.getenv())
                 .filter(YarnLaunch::containsProcess)
@@ -91,22 +118,24 @@ public final class LaunchDirectory {
     return ConfinedLaunches.LOCAL.contains(launcher)
         && !elsewhere
         && !setting.getOption().isExistingProcess()
-        && (SettingScopes.usesFiles(setting) || SettingScopes.hasEmbeddedDatabase(properties));
+        && usesFiles(setting, properties);
   }
 
   /**
-   * Returns a command that enters the folder first, unless {@link #overrides} has exempted the
-   * launch. Relative paths of the launch keep their meaning.
+   * Returns a command that enters the folder first. Relative paths of the launch keep their
+   * meaning.
    *
+   * @param shared whether it is the shared folder
    * @param variables are changed to those of the returned command
    * @param privileged whether the launch has rights that paragraphs of other users lack. It then
    *     loads no classes from the folder
    */
-  public static List<String> enter(
-      Path folder, List<String> command, Map<String, String> variables, boolean privileged) {
-    if ("false".equals(variables.remove(VARIABLE))) {
-      return command;
-    }
+  static List<String> enter(
+      Path folder,
+      boolean shared,
+      List<String> command,
+      Map<String, String> variables,
+      boolean privileged) {
     String logs = variables.getOrDefault("ZEPPELIN_LOG_DIR", "");
     if (!logs.equals(absolute(logs))) {
       // For install.sh's part of zeppelin-env.sh, which can set the relative path again.
@@ -120,8 +149,9 @@ public final class LaunchDirectory {
       }
     }
     // With -p, Bash leaves BASH_ENV to the script.
+    String script = ENTER + (shared ? REQUIRE_MOUNT : "") + EXECUTE;
     List<String> words =
-        new ArrayList<>(List.of("/bin/bash", "-p", "-c", SCRIPT, "launch", folder.toString()));
+        new ArrayList<>(List.of("/bin/bash", "-p", "-c", script, "launch", folder.toString()));
     for (int i = 0; i < command.size(); i++) {
       String word = command.get(i);
       boolean path = i == 0 ? word.contains("/") : command.get(i - 1).matches("-[dl]");

@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.login.UserMarks;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -58,6 +59,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
 
   static final String LOCAL_REPO = "zeppelin.interpreter.localRepo";
 
+  private final Metadata metadata;
   private final String serverId;
   private final InterpreterSettingManager settings;
   private final ZeppelinGroups groups;
@@ -72,11 +74,10 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   private final LaunchDirectory directory;
 
   /**
-   * @param serverId this server's id, which is put in the environment of each launched process
    * @param confEnvironment false to apply {@link ConfEnvironment}
    */
   public ZeppelinProcesses(
-      String serverId,
+      Metadata metadata,
       InterpreterSettingManager settings,
       ZeppelinGroups groups,
       FormerProcesses former,
@@ -87,7 +88,8 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       boolean confEnvironment,
       ConfinedLaunches confinement,
       LaunchDirectory directory) {
-    this.serverId = serverId;
+    this.metadata = metadata;
+    this.serverId = metadata.serverId();
     this.settings = settings;
     this.groups = groups;
     this.former = former;
@@ -131,11 +133,14 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     Optional<Boolean> confined = confinement.decide(setting, ofSetting, request);
     Map<String, String> overrides =
         new HashMap<>(directory.overrides(setting, request.properties()));
-    confined.ifPresent(value -> overrides.put(ConfinedLaunches.VARIABLE, value.toString()));
     if (confinement.hasLogins()) {
       overrides.put(
           UserMarks.VARIABLE,
           UserMarks.ofProcess(request.userName(), setting.getId(), group.getId(), epoch));
+    }
+    if (confined.isPresent()) {
+      String launcher = LaunchDirectory.launcher(setting, request.properties());
+      overrides.putAll(confinement.overrides(confined.get(), launcher, ofSetting, metadata));
     }
     Properties properties = new Properties();
     properties.putAll(request.properties());

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -19,8 +18,8 @@ import java.util.Properties;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
+import org.apache.zeppelin.clustering.zeppelin.folders.ServerFiles;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
-import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.InterpreterOption;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.junit.Before;
@@ -28,7 +27,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-/** Tests which launches a server with logins accepts, and which of its files they cannot reach. */
+/** Tests which launches a server with logins accepts. */
 public class ConfinedLaunchesTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
@@ -46,12 +45,13 @@ public class ConfinedLaunchesTest {
     when(zeppelin.getZeppelinHome()).thenReturn(home.toString());
     when(zeppelin.getConfDir()).thenReturn(shiro.getParent().toString());
     when(zeppelin.getShiroPath()).thenReturn(shiro.toString());
-    when(zeppelin.getAbsoluteDir("logs")).thenReturn(home.resolve("logs").toString());
     when(zeppelin.getInterpreterRemoteRunnerPath()).thenReturn("bin/interpreter.sh");
   }
 
-  private boolean hides(Path path) {
-    return new ServerFiles(zeppelin, settings).rules().hides(path);
+  private ConfinedLaunches launches() {
+    ServerFiles files =
+        new ServerFiles(zeppelin, settings, shiro.getParent(), List.of(), List.of());
+    return new ConfinedLaunches(zeppelin, settings, files);
   }
 
   private Optional<Boolean> impersonate(String user, String group) throws IOException {
@@ -64,7 +64,7 @@ public class ConfinedLaunchesTest {
     GroupRequest request = mock(GroupRequest.class);
     when(request.userName()).thenReturn(user);
     when(request.interpreterGroupId()).thenReturn(group);
-    return new ConfinedLaunches(zeppelin, settings).decide(setting, Map.of(), request);
+    return launches().decide(setting, Map.of(), request);
   }
 
   @Test
@@ -81,45 +81,20 @@ public class ConfinedLaunchesTest {
     Path real = home.toRealPath();
     Path secret = Files.createFile(folder.newFolder("keys").toPath().resolve("secret"));
     settings = settings.with(Settings.SECRET_FILE, Optional.of(secret));
-    ServerFiles files = new ServerFiles(zeppelin, settings);
     for (boolean confined : List.of(false, true)) {
+      settings = settings.with(Settings.INTERPRETER_CONFINE, confined);
       for (String bad : List.of("", "keys", "cluster", "cluster/work", "conf/work", "logs/work")) {
-        assertTrue(bad, files.overlap(real.resolve(bad), confined).isPresent());
+        assertTrue(bad, launches().overlap(real.resolve(bad)).isPresent());
       }
-      assertEquals(Optional.empty(), files.overlap(real.resolve("cluster-work"), confined));
+      assertEquals(Optional.empty(), launches().overlap(Path.of(real + "-work")));
       // Confined processes could not write there.
-      assertEquals(confined, files.overlap(Path.of("/usr/share/work"), confined).isPresent());
+      assertEquals(confined, launches().overlap(Path.of("/usr/share/work")).isPresent());
     }
-  }
-
-  @Test
-  public void theKeytabOfTheLoginIsHiddenUnlessSparkNeedsIt() throws IOException {
-    Path keytab = Files.createFile(folder.newFolder("keys").toPath().resolve("http.keytab"));
-    Files.writeString(shiro, "[main]\nkerberos.keytab = " + keytab + "\n");
-    assertTrue(hides(keytab));
-    when(zeppelin.getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_KEYTAB))
-        .thenReturn(keytab.toString());
-    assertFalse(hides(keytab));
-  }
-
-  @Test
-  public void aMirrorOnThisMachineIsHidden() throws IOException {
-    Path mirror = folder.newFolder("notes.git").toPath();
-    for (String url : List.of(mirror.toString(), "file://" + mirror)) {
-      settings = settings.with(Settings.MIRROR_URL, url);
-      assertTrue(url, hides(mirror));
-    }
-  }
-
-  @Test
-  public void theLoginOfTheCommandLineIsHidden() {
-    Path account = Path.of(System.getProperty("user.home"));
-    assertEquals(Files.isWritable(account), hides(account.resolve(".zeppelin-login")));
   }
 
   @Test
   public void usersWithSimilarNamesShareNoLogs() throws IOException {
-    ServerFiles files = new ServerFiles(zeppelin, settings);
+    ConfinedLaunches files = launches();
     assertNotEquals(files.logsOf("sh-j\u00f6rg"), files.logsOf("sh-j\u00fcrg"));
     assertNotEquals(files.logsOf("sh-a.b"), files.logsOf("sh-a_b"));
   }

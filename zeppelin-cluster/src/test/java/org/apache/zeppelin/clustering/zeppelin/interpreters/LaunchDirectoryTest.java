@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Properties;
 import org.apache.zeppelin.clustering.notes.SharedFolder;
 import org.apache.zeppelin.clustering.notes.WorkingDirectory;
+import org.apache.zeppelin.clustering.zeppelin.folders.ParagraphFolders.Need;
 import org.apache.zeppelin.interpreter.InterpreterOption;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.junit.Before;
@@ -49,7 +51,7 @@ public class LaunchDirectoryTest {
     String relative = Path.of("").toAbsolutePath().relativize(script).toString();
     List<String> command = List.of(relative, "-d", "interpreter/sh", "-l", "repo", "-g", "sh");
     ProcessBuilder builder =
-        new ProcessBuilder(LaunchDirectory.enter(shared, command, variables, privileged));
+        new ProcessBuilder(LaunchDirectory.enter(shared, true, command, variables, privileged));
     builder.environment().putAll(variables);
     byte[] output = builder.redirectErrorStream(true).start().getInputStream().readAllBytes();
     return new String(output, StandardCharsets.UTF_8).strip();
@@ -98,7 +100,7 @@ public class LaunchDirectoryTest {
     assertFalse(needs("flink", "Flink", Map.of("flink.execution.mode", "yarn-application")));
   }
 
-  /** While the folder is down, a launch is either refused or unchanged. */
+  /** While the folder is down, a launch is either refused or does not touch it. */
   private boolean needs(String group, String launcher, Map<String, String> properties)
       throws IOException {
     InterpreterSetting setting = mock(InterpreterSetting.class);
@@ -114,8 +116,8 @@ public class LaunchDirectoryTest {
       return true;
     }
     variables.putAll(directory.overrides(setting, properties));
-    assertEquals(List.of("run"), LaunchDirectory.enter(shared, List.of("run"), variables, true));
-    assertEquals(Map.of(), variables);
+    assertFalse(LaunchDirectory.isInShared(variables));
+    assertNotEquals(Need.ALL, LaunchDirectory.need(variables));
     return false;
   }
 }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.zeppelin.interpreters;
+package org.apache.zeppelin.clustering.zeppelin.folders;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +16,7 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
@@ -38,7 +41,11 @@ public class WithheldFilesTest {
   }
 
   private boolean withholds(Path file) {
-    return new WithheldFiles(settings, List.of()).contains(file);
+    ZeppelinConfiguration zeppelin = mock(ZeppelinConfiguration.class);
+    when(zeppelin.getZeppelinHome()).thenReturn(home.getRoot().toString());
+    return new ServerFiles(zeppelin, settings, conf, List.of(), List.of())
+        .withheld()
+        .contains(file);
   }
 
   @Test
@@ -71,7 +78,6 @@ public class WithheldFilesTest {
   public void theCredentialsThatARestoreHasMovedAsideStay() throws IOException {
     Path aside = Files.createDirectory(conf.resolve(NoteFiles.ASIDE + "2027-01-05T122818Z"));
     assertTrue(withholds(aside));
-    assertTrue(new WithheldFiles(settings, List.of()).all(List.of(conf)).contains(aside));
   }
 
   @Test
