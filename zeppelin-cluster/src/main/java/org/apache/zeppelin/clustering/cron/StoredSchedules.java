@@ -75,7 +75,7 @@ public final class StoredSchedules implements AutoCloseable {
     this.metadata = metadata;
     this.notes = notes;
     this.missed = new AtomicBoolean(true);
-    this.listing = reconciler.single("schedule-list", this::run);
+    this.listing = reconciler.single("schedule-list", this::run).lengthy();
     this.reading = reconciler.task("schedule", noteId -> notes.isReady() && set(noteId));
   }
 

@@ -29,7 +29,7 @@ import org.apache.zeppelin.clustering.words.Words;
 /**
  * Counts what fails for the users of this server. Callers leave out the mistakes of users. Failures
  * are followed for each kind of operation, and for each subject, so that successes with one note
- * hide no failures with another. Thread-safe; only the operation in {@link #count} blocks.
+ * hide no failures with another. Thread-safe; it holds no lock while an operation runs.
  */
 public final class Operations {
 
@@ -127,7 +127,8 @@ public final class Operations {
         "Background work",
         "task",
         "The server keeps trying. Its other work goes on.",
-        "Remove the cause that the error names. No restart is needed.");
+        "Remove the cause that the error names. No restart is needed. If a task hangs, take a"
+            + " thread dump with kill -QUIT.");
 
     public final String activity;
 
@@ -155,7 +156,7 @@ public final class Operations {
   /** See {@link #failedUntilMended}. */
   private final Map<Kind, Spell> unmended = new EnumMap<>(Kind.class);
 
-  /** The attempts in {@link #count}, the oldest first. */
+  /** The attempts in {@link #count} and {@link #watchStep}, the oldest first. */
   private final Queue<Attempt> unfinished = new ConcurrentLinkedQueue<>();
 
   private long since;
@@ -175,6 +176,7 @@ public final class Operations {
     private final String subject;
     private final Set<String> keys;
     private final long begun = nanoTicker.getAsLong();
+    private long hangingNanos = Spell.HANGING_NANOS;
 
     private Attempt(Kind kind, String subject, String... keys) {
       this.kind = kind;
@@ -302,6 +304,19 @@ public final class Operations {
     }
   }
 
+  /** Runs a step of background work, and reports it while it takes longer than the limit. */
+  public <T, E extends Exception> T watchStep(
+      String subject, long limitMillis, Operation<T, E> step) throws E {
+    Attempt attempt = new Attempt(Kind.BACKGROUND, subject);
+    attempt.hangingNanos = TimeUnit.MILLISECONDS.toNanos(limitMillis);
+    unfinished.add(attempt);
+    try {
+      return step.run();
+    } finally {
+      unfinished.remove(attempt);
+    }
+  }
+
   private Optional<Spell> spell(Kind kind, String key, long now) {
     return Optional.ofNullable(spells.get(kind).get(key)).filter(spell -> !spell.isOver(now));
   }
@@ -336,7 +351,7 @@ public final class Operations {
 
   private Stream<FailingOperation> hanging(Kind kind, long now) {
     return unfinished.stream()
-        .filter(attempt -> attempt.kind == kind && now - attempt.begin() >= Spell.HANGING_NANOS)
+        .filter(attempt -> attempt.kind == kind && now - attempt.begin() >= attempt.hangingNanos)
         .map(
             attempt ->
                 new FailingOperation(

@@ -35,6 +35,8 @@ public final class Task implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Task.class);
   private static final long END_MILLIS = 5_000;
+  private static final long HANGS_MILLIS = TimeUnit.MINUTES.toMillis(5);
+  private static final long LENGTHY_MILLIS = TimeUnit.HOURS.toMillis(6);
 
   /** A round waits in the queue like a key. */
   private static final String ROUND = "\0";
@@ -51,6 +53,7 @@ public final class Task implements AutoCloseable {
 
   private volatile Supplier<? extends Collection<String>> dueKeys;
   private volatile LogTrigger log;
+  private volatile long hangsMillis = HANGS_MILLIS;
   private int parallel = 1;
   private long firstPauseMillis = 500;
   private long longestPauseMillis = 15_000;
@@ -87,6 +90,17 @@ public final class Task implements AutoCloseable {
     firstPauseMillis = firstMillis;
     longestPauseMillis = longestMillis;
     return this;
+  }
+
+  /** Option: health names a step that has not ended after this time; by default 5 minutes. */
+  public Task hangsAfter(long millis) {
+    hangsMillis = millis;
+    return this;
+  }
+
+  /** Option: a step can work through all notes, so it counts as hanging only after 6 hours. */
+  public Task lengthy() {
+    return hangsAfter(LENGTHY_MILLIS);
   }
 
   /** Option: {@link #close} lets a step end, because an interrupt would close its files. */
@@ -237,7 +251,7 @@ public final class Task implements AutoCloseable {
   private void attempt(String key) {
     boolean done = false;
     try {
-      done = run(key);
+      done = reconciler.health.watchStep(subject(key), hangsMillis, () -> run(key));
       if (failing.remove(key) != null) {
         reconciler.health.keyMended(subject(key));
         LOGGER.info("Background work resumed task=\"{}\"", subject(key));

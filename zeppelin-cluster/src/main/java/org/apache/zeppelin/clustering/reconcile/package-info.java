@@ -22,8 +22,8 @@
  *
  * <p>The steps of a key never overlap. A key that throws is retried with growing pauses, and health
  * names it until its first success. A step may block, but keeps its place within {@code parallel},
- * so urgent and slow work belong in different tasks. A step that hangs is not reported: give it a
- * timeout. Unit tests use {@code ManualReconciler}.
+ * so urgent and slow work belong in different tasks. Health also names a step that takes more than
+ * 5 minutes: see {@code Task.hangsAfter}. Unit tests use {@code ManualReconciler}.
  *
  * <p>Some work keeps a thread of its own. Leases, health probes and kills for memory must work
  * while the JVM cannot create a thread. Elections, timeouts and certificates are below the

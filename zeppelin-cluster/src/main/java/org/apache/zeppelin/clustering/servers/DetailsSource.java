@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds data that only people read to a heartbeat every 15 s, so that the others stay small. Any
- * thread may call the public methods. Their arguments are called from the heartbeat thread and must
- * return quickly.
+ * thread may call the public methods. Their arguments are called in the background. While one
+ * blocks, the leader keeps the last details.
  */
 public final class DetailsSource {
 
@@ -26,10 +26,16 @@ public final class DetailsSource {
   private final List<Consumer<ServerDetails>> parts = new CopyOnWriteArrayList<>();
 
   private volatile Supplier<List<WaitingStart>> waiting = List::of;
-  private List<WaitingStart> lastWaiting = List.of();
   private final AtomicBoolean changed = new AtomicBoolean();
-  private boolean sent;
-  private long sentNanos;
+
+  // Written by collect. The details are null before its first result.
+  private volatile List<WaitingStart> readyWaiting = List.of();
+  private volatile ServerDetails ready;
+  private long readyNanos;
+
+  // Used only by the thread of the heartbeats.
+  private List<WaitingStart> sentWaiting = List.of();
+  private ServerDetails sent;
 
   /**
    * @param part fills in some of the fields
@@ -50,24 +56,32 @@ public final class DetailsSource {
     changed.set(true);
   }
 
+  /** Reads what is due. Blocks as long as the sources do. For one thread at a time. */
+  void collect(long nowNanos) {
+    readyWaiting = waiting.get();
+    if (changed.getAndSet(false) || ready == null || nowNanos - readyNanos >= INTERVAL_NANOS) {
+      readyNanos = nowNanos;
+      ready = present();
+    }
+  }
+
   /**
-   * Adds what is due.
+   * Adds what was collected since the last heartbeat. Does not block.
    *
    * @param missing true if the leader has no details
    */
-  void addTo(Heartbeat heartbeat, boolean missing, long nowNanos) {
-
-    List<WaitingStart> starts = waiting.get();
-    boolean due =
-        changed.getAndSet(false) || !sent || missing || nowNanos - sentNanos >= INTERVAL_NANOS;
-    if (due || !starts.equals(lastWaiting)) {
-      lastWaiting = starts;
+  @SuppressWarnings("ReferenceEquality") // Equal details are repeated, because a heartbeat can fail.
+  void addTo(Heartbeat heartbeat, boolean missing) {
+    List<WaitingStart> starts = readyWaiting;
+    ServerDetails details = ready;
+    boolean due = missing || details != sent;
+    if (due || !starts.equals(sentWaiting)) {
+      sentWaiting = starts;
       heartbeat.setWaiting(starts);
     }
     if (due) {
-      sent = true;
-      sentNanos = nowNanos;
-      heartbeat.setDetails(present());
+      sent = details;
+      heartbeat.setDetails(details);
     }
   }
 

@@ -22,7 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the heartbeats of this server. Used by one thread, except for the {@code report} methods.
+ * Creates the heartbeats of this server. The sources of their content take locks that requests
+ * hold, so {@link #collect} reads them in the background, and {@link #next} sends the last result.
+ * Each of the two is for one thread at a time. Any thread may call the other methods.
  */
 public final class HeartbeatSource {
 
@@ -50,6 +52,11 @@ public final class HeartbeatSource {
   private final CpuHistory history = new CpuHistory();
   private final Operations operations;
 
+  /** The last result of {@link #collect}, which nobody changes; null before the first. */
+  private volatile Heartbeat ready;
+
+  private volatile List<Short> cpuSamples = List.of();
+
   HeartbeatSource(String server, Supplier<Load> sampler, Config settings, LongSupplier nanoTicker) {
     this.server = server;
     this.sampler = sampler;
@@ -64,8 +71,8 @@ public final class HeartbeatSource {
    * Sets the source of the live processes that this server manages. Heartbeats send them to the
    * leader.
    *
-   * @param processes called from the heartbeat thread; must return quickly; if it throws an
-   *     exception, the last result is sent again
+   * @param processes called before each heartbeat; while it blocks or throws an exception, the last
+   *     result is sent again
    */
   public void reportProcesses(Supplier<List<ProcessLiveness>> processes) {
     this.processes.source = Objects.requireNonNull(processes, "processes");
@@ -117,10 +124,8 @@ public final class HeartbeatSource {
     return new Heartbeat(server, session, new Load(0, 0, 0, 0), -1).setFormat(format);
   }
 
-  /**
-   * @param known number of the last report that the leader has received in this session; 0 for none
-   */
-  Heartbeat next(String session, long known) {
+  /** Reads the load and the lists for the next heartbeats. Blocks as long as their sources do. */
+  void collect() {
     long now = nanoTicker.getAsLong();
     window.add(now, sampler.get());
     // Not ||, because all three must be read.
@@ -134,21 +139,44 @@ public final class HeartbeatSource {
     }
     notes.changed();
     notes.last.ifPresent(load::setNotes);
-    operations.failing().forEach(load::addToFailing);
-    Heartbeat heartbeat = new Heartbeat(server, session, load, number).setFormat(format);
-    if (known != number) {
-      heartbeat.setProcesses(processes.last).setAttached(attached.last).setRuns(runs.last);
+    cpuSamples = history.samples();
+    ready =
+        new Heartbeat(server, "", load, number)
+            .setProcesses(processes.last)
+            .setAttached(attached.last)
+            .setRuns(runs.last);
+  }
+
+  /**
+   * Calls no source, and does not block.
+   *
+   * @param known number of the last report that the leader has received in this session; 0 for none
+   */
+  Heartbeat next(String session, long known) {
+    Heartbeat last = ready;
+    if (last == null) {
+      return bare(session);
     }
-    details.addTo(heartbeat, known == 0, now);
+    Load load = last.getLoad().deepCopy();
+    // Here, because they name a source that hangs.
+    operations.failing().forEach(load::addToFailing);
+    Heartbeat heartbeat = new Heartbeat(server, session, load, last.getReport()).setFormat(format);
+    if (known != last.getReport()) {
+      heartbeat
+          .setProcesses(last.getProcesses())
+          .setAttached(last.getAttached())
+          .setRuns(last.getRuns());
+    }
+    details.addTo(heartbeat, known == 0);
     return heartbeat;
   }
 
   /** The CPU samples of this server; empty while it has too few for a chart. */
   Optional<ServerLoad> history() {
-    List<Short> samples = history.samples();
+    List<Short> samples = cpuSamples;
     return samples.size() < 2
         ? Optional.empty()
-        : Optional.of(new ServerLoad(server, 0, window.load(), List.of()).setCpuSamples(samples));
+        : Optional.of(new ServerLoad(server, 0, ready.getLoad(), List.of()).setCpuSamples(samples));
   }
 
   /** Data from another part of this server. If it cannot be read, the last value is used again. */

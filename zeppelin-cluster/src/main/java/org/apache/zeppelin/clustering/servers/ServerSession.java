@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import org.apache.zeppelin.clustering.reconcile.Task;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import java.util.Set;
+import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +44,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Opens the session of this server, renews it with heartbeats, and opens a new one after a loss.
  * This loop runs on one thread. Listeners are called on another, so that they cannot block it.
+ *
+ * <p>A background task collects the content of each heartbeat. The heartbeat waits for it until the
+ * next tick at most, so a lease depends on no lock of Zeppelin or of a request.
  */
 final class ServerSession implements AutoCloseable {
 
@@ -48,6 +55,13 @@ final class ServerSession implements AutoCloseable {
   private static final long NO_TERM = -1;
   private static final int TICKS_PER_HEARTBEAT = 5;
   private static final int MAX_UNANSWERED = 5;
+  private static final long REPORT_RETRY_MILLIS = 1_000;
+  private static final long REPORT_HANGS_MILLIS = 25_000;
+
+  // The keys of the task. The details take the most locks, and must not hold up the load.
+  private static final String LOAD = "load";
+  private static final String DETAILS = "details";
+
   private static final String ENDED = "its session has ended: ";
 
   private final Metadata metadata;
@@ -63,8 +77,10 @@ final class ServerSession implements AutoCloseable {
   private final ScheduledExecutorService loop =
       DaemonThreads.scheduler("zeppelin-cluster-heartbeat");
   private final ServerLease lease;
+  private final Task reports;
 
   // Used only by the thread of the loop.
+  private final Set<String> awaited = new HashSet<>();
   private boolean opening;
   private boolean mourning;
   private boolean lapsed;
@@ -88,6 +104,7 @@ final class ServerSession implements AutoCloseable {
       HeartbeatSource heartbeats,
       ScheduleZone zone,
       ScheduleClock clock,
+      Reconciler reconciler,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.identity = identity;
@@ -99,6 +116,12 @@ final class ServerSession implements AutoCloseable {
     this.nanoTicker = nanoTicker;
     this.lease = new ServerLease(HeartbeatPace.timeoutNanos(settings));
     this.formerLeaseEndNanos = nanoTicker.getAsLong();
+    this.reports =
+        reconciler
+            .task("server-report", this::collect)
+            .parallel(2)
+            .backOff(REPORT_RETRY_MILLIS, REPORT_RETRY_MILLIS)
+            .hangsAfter(REPORT_HANGS_MILLIS);
   }
 
   void start() {
@@ -200,6 +223,10 @@ final class ServerSession implements AutoCloseable {
       problem = withdrawal;
       return;
     }
+    if (!awaited.isEmpty()) {
+      awaited.clear();
+      renew();
+    }
     noticeLapse();
     long now = nanoTicker.getAsLong();
     if (opening || mourning || now - nextTryNanos < 0) {
@@ -212,8 +239,27 @@ final class ServerSession implements AutoCloseable {
     } else if (unanswered < MAX_UNANSWERED) {
       int servers = metadata.local().sessions().size();
       nextTryNanos = now + HeartbeatPace.intervalNanos(settings, servers);
-      renew(session.get(), now);
+      if (knownReport == NO_REPORT) {
+        heartbeats.details().changed();
+      }
+      awaited.addAll(List.of(LOAD, DETAILS));
+      awaited.forEach(reports::wake);
     }
+  }
+
+  private boolean collect(String part) {
+    if (part.equals(LOAD)) {
+      heartbeats.collect();
+    } else {
+      heartbeats.details().collect(nanoTicker.getAsLong());
+    }
+    inLoop(
+        () -> {
+          if (awaited.remove(part) && awaited.isEmpty()) {
+            renew();
+          }
+        });
+    return true;
   }
 
   private void noticeLapse() {
@@ -281,6 +327,10 @@ final class ServerSession implements AutoCloseable {
     nextTryNanos = nanoTicker.getAsLong();
     LOG.info("Session opened server={} session={}", identity.id(), session);
     tell(listener -> listener.onSessionOpened(session));
+  }
+
+  private void renew() {
+    lease.current().ifPresent(session -> renew(session, nanoTicker.getAsLong()));
   }
 
   private void renew(String session, long sentNanos) {

@@ -63,7 +63,7 @@ public final class Servers implements AutoCloseable {
 
   /**
    * @param metadata must stay open longer than this object
-   * @param sampler called once for each heartbeat, always from the same thread
+   * @param sampler called before each heartbeat, by one thread at a time
    * @param nanoTicker monotonic nanoseconds
    */
   public Servers(
@@ -79,7 +79,7 @@ public final class Servers implements AutoCloseable {
     this.reconciler = new Reconciler(metadata, heartbeats.operations());
     this.drain = new OwnDrain(identity);
     this.session =
-        new ServerSession(metadata, identity, drain, settings, heartbeats, zone, clock, nanoTicker);
+        new ServerSession(metadata, identity, drain, settings, heartbeats, zone, clock, reconciler, nanoTicker);
     this.waiting = new SessionWait(metadata, identity.id(), session, nanoTicker);
     this.directory = new ServerDirectory(metadata, session::state, session::silentNanos);
   }

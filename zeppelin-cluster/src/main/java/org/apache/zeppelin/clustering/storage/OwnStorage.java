@@ -199,9 +199,9 @@ public final class OwnStorage implements AutoCloseable {
     this.source = new Source();
     this.scrub = new SegmentScrub(metadata::local, disk, repair, System::currentTimeMillis);
     this.reconciler = reconciler;
-    this.repairing = reconciler.single("note-repair", duties::run);
-    this.scrubbing = reconciler.single("note-scrub", this::foldAndScrub);
-    this.freeing = reconciler.single("history-space", this::makeRoom);
+    this.repairing = reconciler.single("note-repair", duties::run).lengthy();
+    this.scrubbing = reconciler.single("note-scrub", this::foldAndScrub).lengthy();
+    this.freeing = reconciler.single("history-space", this::makeRoom).lengthy();
     this.copies =
         settings
             .get(Settings.NOTES_COPY_DIR)
@@ -543,7 +543,7 @@ public final class OwnStorage implements AutoCloseable {
           publishBackups();
           return backups.write(directory);
         };
-    export(reconciler.single("backup", () -> backUpIfDue(writer)).onLog(PERIOD_MILLIS));
+    export(reconciler.single("backup", () -> backUpIfDue(writer)).lengthy().onLog(PERIOD_MILLIS));
   }
 
   private void export(Task task) {
@@ -587,7 +587,7 @@ public final class OwnStorage implements AutoCloseable {
     mirror = Optional.of(started);
     export(
         reconciler
-            .action("mirror", () -> session.get().ifPresent(started::run))
+            .action("mirror", () -> session.get().ifPresent(started::run)).lengthy()
             .every(settings.get(Settings.MIRROR_INTERVAL_MS)));
   }
 

@@ -62,6 +62,23 @@ public class ReconcilerTest {
   }
 
   @Test
+  public void aStepThatHangsIsReportedUntilItEnds() {
+    List<List<String>> reports = new ArrayList<>();
+    Reconciler.Step step =
+        key -> {
+          clock.spend(60_000);
+          reports.add(clock.reported());
+          clock.spend(300_000);
+          return reports.add(clock.reported());
+        };
+    reconciler.task("copy", step).wake("a");
+    clock.run();
+
+    assertEquals(List.of(List.of(), List.of("copy a")), reports);
+    assertEquals(List.of(), clock.reported());
+  }
+
+  @Test
   public void aWaitingKeyBacksOffDespiteWakeUpsAndIsNotReported() {
     Task task = reconciler.task("wait", key -> !times.add(clock.millis())).backOff(2_000, 8_000);
     for (int i = 0; i < 25; i++) {

@@ -29,15 +29,26 @@ public class HeartbeatSourceTest {
   private final HeartbeatSource source =
       new HeartbeatSource("a:1", () -> new Load(1_000, 0, 1_000, 0), Config.DEFAULTS, nanos::get);
 
+  private Heartbeat next(long known) {
+    source.collect();
+    source.details().collect(nanos.get());
+    return source.next(SESSION, known);
+  }
+
+  @Test
+  public void aHeartbeatBeforeTheFirstReportChangesNoLoad() {
+    assertFalse(new LoadBoard().put(source.next(SESSION, 0), 0));
+  }
+
   @Test
   public void sendsAllReportsUntilTheLeaderHasThem() {
     source.reportProcesses(() -> processes);
-    Heartbeat first = source.next(SESSION, 0);
+    Heartbeat first = next(0);
     assertTrue(first.isSetProcesses());
-    Heartbeat again = source.next(SESSION, 0);
+    Heartbeat again = next(0);
     assertEquals(first.getReport(), again.getReport());
     assertTrue(again.isSetProcesses() && again.isSetAttached() && again.isSetRuns());
-    Heartbeat known = source.next(SESSION, first.getReport());
+    Heartbeat known = next(first.getReport());
     assertEquals(first.getReport(), known.getReport());
     assertFalse(known.isSetProcesses() || known.isSetAttached() || known.isSetRuns());
   }
@@ -46,14 +57,14 @@ public class HeartbeatSourceTest {
   public void detectsChangesWithinTheSameCollection() {
     source.reportProcesses(() -> processes);
     source.reportRuns(() -> runs);
-    long known = source.next(SESSION, 0).getReport();
+    long known = next(0).getReport();
     processes.add(new ProcessLiveness("md", 9));
-    Heartbeat changed = source.next(SESSION, known);
+    Heartbeat changed = next(known);
     assertEquals(known + 1, changed.getReport());
     assertEquals(processes, changed.getProcesses());
     runs.put("md", 1);
-    assertEquals(runs, source.next(SESSION, changed.getReport()).getRuns());
-    assertFalse(source.next(SESSION, known + 2).isSetRuns());
+    assertEquals(runs, next(changed.getReport()).getRuns());
+    assertFalse(next(known + 2).isSetRuns());
   }
 
   @Test
@@ -61,16 +72,17 @@ public class HeartbeatSourceTest {
     Config settings = Config.DEFAULTS.with(Format.ACCEPTED, 2);
     HeartbeatSource agreeing =
         new HeartbeatSource("a:1", () -> new Load(1_000, 0, 1_000, 0), settings, System::nanoTime);
+    agreeing.collect();
     assertEquals(2, agreeing.next(SESSION, 0).getFormat());
-    assertEquals(Format.UNDERSTOOD, source.next(SESSION, 0).getFormat());
+    assertEquals(Format.UNDERSTOOD, next(0).getFormat());
   }
 
   @Test
   public void reportsNotesOnlyIfTheyAreOnItsDisk() {
-    assertFalse(source.next(SESSION, 0).getLoad().isSetNotes());
+    assertFalse(next(0).getLoad().isSetNotes());
     NoteCopies notes = new NoteCopies(true, 0, 0, 1);
     source.reportNotes(() -> notes);
-    assertEquals(notes, source.next(SESSION, 0).getLoad().getNotes());
+    assertEquals(notes, next(0).getLoad().getNotes());
   }
 
   @Test
@@ -84,30 +96,30 @@ public class HeartbeatSourceTest {
               throw new IllegalStateException("not now");
             });
     source.details().reportWaiting(() -> List.copyOf(waiting));
-    Heartbeat first = source.next(SESSION, 0);
+    Heartbeat first = next(0);
     assertEquals(7, first.getDetails().getDiskFree());
     assertEquals(List.of(), first.getWaiting());
     nanos.set(14_000_000_000L);
-    Heartbeat small = source.next(SESSION, first.getReport());
+    Heartbeat small = next(first.getReport());
     assertFalse(small.isSetDetails() || small.isSetWaiting());
     waiting.add(new WaitingStart("md", "md", "ann", 1, 2, List.of()));
-    Heartbeat changed = source.next(SESSION, first.getReport());
+    Heartbeat changed = next(first.getReport());
     assertEquals(waiting, changed.getWaiting());
     assertFalse(changed.isSetDetails());
     nanos.set(15_000_000_000L);
-    assertTrue(source.next(SESSION, first.getReport()).isSetDetails());
+    assertTrue(next(first.getReport()).isSetDetails());
   }
 
   @Test
   public void aReportThatCannotBeReadKeepsItsLastValue() {
     processes.add(new ProcessLiveness("md", 9));
     source.reportProcesses(() -> processes);
-    long known = source.next(SESSION, 0).getReport();
+    long known = next(0).getReport();
     source.reportProcesses(
         () -> {
           throw new IllegalStateException("not now");
         });
-    assertFalse(source.next(SESSION, known).isSetProcesses());
-    assertEquals(processes, source.next(SESSION, 0).getProcesses());
+    assertFalse(next(known).isSetProcesses());
+    assertEquals(processes, next(0).getProcesses());
   }
 }

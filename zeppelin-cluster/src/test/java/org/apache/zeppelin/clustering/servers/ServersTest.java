@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import java.util.concurrent.locks.ReentrantLock;
 import static org.apache.zeppelin.clustering.metadata.Await.eventually;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
@@ -336,6 +337,65 @@ public class ServersTest {
             });
     open(a);
     assertIsRenewed(a);
+  }
+
+  @Test
+  public void aReportThatWaitsForALockStopsNoHeartbeatAndIsNamed() throws Exception {
+    Servers a = join(A, PATIENT);
+    ReentrantLock ofRequest = new ReentrantLock();
+    a.heartbeats().reportRuns(() -> after(ofRequest, Map.of("md", 1)));
+    cluster.elect(A);
+    open(a);
+    eventually(() -> a.loads().getServersSize() == 1);
+    ofRequest.lock();
+    try {
+      eventually(ofRequest::hasQueuedThreads);
+
+      assertIsRenewed(a);
+
+      eventually(() -> failing(a).contains("server-report load"));
+      assertEquals(Map.of("md", 1), a.loads().getServers().get(0).getRuns());
+    } finally {
+      ofRequest.unlock();
+    }
+    eventually(() -> !failing(a).contains("server-report"));
+  }
+
+  @Test
+  public void detailsThatWaitForALockStopNeitherHeartbeatsNorTheListOfRuns() throws Exception {
+    Servers a = join(A, PATIENT);
+    ReentrantLock ofRequest = new ReentrantLock();
+    AtomicReference<Map<String, Integer>> runs = new AtomicReference<>(Map.of());
+    a.heartbeats().reportRuns(runs::get);
+    a.details().add(details -> details.setDiskFree(after(ofRequest, 7)));
+    cluster.elect(A);
+    ofRequest.lock();
+    try {
+      open(a);
+      eventually(ofRequest::hasQueuedThreads);
+      runs.set(Map.of("md", 1));
+
+      assertIsRenewed(a);
+
+      eventually(() -> a.loads().toString().contains("md=1"));
+    } finally {
+      ofRequest.unlock();
+    }
+    eventually(() -> a.loads().toString().contains("diskFree:7"));
+  }
+
+  private static <T> T after(ReentrantLock lock, T value) {
+    lock.lock();
+    try {
+      return value;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** As the leader has received it. */
+  private static String failing(Servers server) {
+    return String.valueOf(server.loads().getServers().get(0).getLoad().getFailing());
   }
 
   @Test

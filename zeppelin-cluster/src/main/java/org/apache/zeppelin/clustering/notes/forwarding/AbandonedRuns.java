@@ -113,7 +113,7 @@ final class AbandonedRuns implements MetadataListener, SessionListener, AutoClos
             .task("run-owner", this::claimForRun)
             .parallel(CLAIMS_TOGETHER)
             .backOff(PAUSE_MILLIS, PAUSE_MILLIS);
-    this.listing = reconciler.action("job-listing", this::listJobs);
+    this.listing = reconciler.action("job-listing", this::listJobs).lengthy();
     this.reading = reconciler.task("job-owner", this::look);
   }
 

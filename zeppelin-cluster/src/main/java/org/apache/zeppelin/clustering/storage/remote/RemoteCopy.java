@@ -132,8 +132,8 @@ public final class RemoteCopy {
     this.backlog = new Backlog(storage::place);
     this.writer = new CopyWriter(metadata, session, storage.location());
     this.handover = new Handover(metadata, reconciler, session, writer, millis);
-    this.follows = reconciler.action("copy-writer", this::follow);
-    this.checks = reconciler.action("copy-check", this::check).uninterrupted();
+    this.follows = reconciler.action("copy-writer", this::follow).lengthy();
+    this.checks = reconciler.action("copy-check", this::check).lengthy().uninterrupted();
     this.answers = reconciler.action("copy-mark", this::answer).uninterrupted();
     this.copies = keyed("copy", this::copy).backOff(CHECK_MILLIS, LONGEST_RETRY_MILLIS);
     this.reloads = keyed("copy-reload", this::reloadInBackground);

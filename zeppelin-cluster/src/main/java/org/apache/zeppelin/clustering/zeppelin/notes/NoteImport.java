@@ -186,7 +186,7 @@ public final class NoteImport {
     task =
         servers
             .reconciler()
-            .action("import", () -> reading.run(this::step))
+            .action("import", () -> reading.run(this::step)).lengthy()
             .backOff(RETRY_MILLIS, RETRY_MILLIS)
             .uninterrupted();
     if (!complete || mayHaveMendedFiles()) {

@@ -138,7 +138,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
     this.roles = roles;
     this.warmer = new Warmer(services, cluster, wishes, warmUp, forecast::bytes);
     this.scheduleHomes = new ScheduleHomes(cluster.homeWaits(), forecast, notes, runs);
-    this.warming = services.servers().reconciler().action("warming", warmer::round);
+    this.warming = services.servers().reconciler().action("warming", warmer::round).lengthy();
   }
 
   public void start() {
