@@ -23,7 +23,7 @@ public class SchedulesIT {
   @ClassRule
   public static final UserServers SHARED =
       new UserServers(
-          // The cases choose the owners of their notes, and the leader whose time zone counts.
+          // The cases choose the owners of their notes, and the leader.
           Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
           "zeppelin.metric.enable.prometheus=true",
           // Otherwise a large note makes the owner save and release all notes before its crash.

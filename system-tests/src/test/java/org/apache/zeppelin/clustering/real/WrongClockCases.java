@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import java.time.LocalDateTime;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assume.assumeTrue;
 
@@ -62,19 +63,21 @@ public class WrongClockCases {
   }
 
   @Test
-  public void aScheduleUsesTheTimeZoneOfTheLeader() throws Exception {
-    ann.lead(3);
+  public void aScheduleKeepsItsTimeZoneUnderALeaderWithAnother() throws Exception {
+    ann.lead(1);
     ann.awaitHealth(1, "the time zone");
     String noon = schedule(1, "0 0 12 1 1 ? 2098");
-    String due = OffsetDateTime.of(2098, 1, 1, 12, 0, 0, 0, EAST).toInstant().toString();
-    for (int server : List.of(1, 2)) {
+    String due = LocalDateTime.of(2098, 1, 1, 12, 0).atZone(ZoneId.systemDefault()).toInstant().toString();
+    awaitRuns(schedule(3, inHours(0, 1)));
+
+    ann.lead(3);
+
+    String ofLeader = schedule(3, inHours(2, 3));
+    awaitRuns(schedule(3, inHours(0, 1)));
+    assertEquals(0, runs(ofLeader));
+    for (int server : List.of(1, 2, 3)) {
       ann.awaitText(due, () -> ann.raw(server, "/cluster/runs/" + noon), due);
     }
-
-    String ofOwner = schedule(1, inHours(0, 1));
-    awaitRuns(schedule(1, inHours(2, 3)));
-
-    assertEquals(0, runs(ofOwner));
   }
 
   @Test

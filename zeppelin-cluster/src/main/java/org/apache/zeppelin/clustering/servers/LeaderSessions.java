@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import org.apache.zeppelin.clustering.health.OwnFacts;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -75,6 +76,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
   private final Set<String> probing = new HashSet<>();
 
   private ClockAgreement clocks = new ClockAgreement();
+  private ZoneAgreement zones;
   private FormatOffers offers = new FormatOffers();
   private Supplier<OptionalLong> ownSilence = OptionalLong::empty;
   private Metadata metadata;
@@ -124,6 +126,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
     table.lead(open, ownSilence.get().orElse(0), nanoTicker.getAsLong());
     board.clear();
     clocks = new ClockAgreement();
+    zones = new ZoneAgreement(TimeZone.getDefault().getID());
     offers = new FormatOffers();
     committing.clear();
     term = newTerm;
@@ -195,7 +198,8 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
           "The session of server " + heartbeat.getServer() + " is being ended");
     }
     table.supports(heartbeat.getSession(), heartbeat.getFormat());
-    HeartbeatReply reply = new HeartbeatReply(true).setTimeZone(TimeZone.getDefault().getID());
+    String zone = zones.zone(view, () -> board.agree(members.all(), OwnFacts.TIME_ZONE));
+    HeartbeatReply reply = new HeartbeatReply(true).setTimeZone(zone);
     long tickMillis = TimeUnit.NANOSECONDS.toMillis(now);
     clocks.put(heartbeat, tickMillis);
     reply.setScheduleMillis(clocks.time(members.voters().size(), tickMillis).orElse(0));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -72,6 +74,20 @@ final class LoadBoard {
     if (own.isSetCpuSamples() && histories.containsKey(own.getServer())) {
       histories.get(own.getServer()).replace(own.getCpuSamples());
     }
+  }
+
+  /** True if each of these servers reports the fact, and all with the same value. */
+  boolean agree(Collection<String> servers, String fact) {
+    Set<Optional<String>> values =
+        servers.stream()
+            .map(
+                server ->
+                    Optional.ofNullable(loads.get(server))
+                        .map(ServerLoad::getDetails)
+                        .map(ServerDetails::getFacts)
+                        .map(facts -> facts.get(fact)))
+            .collect(Collectors.toSet());
+    return values.size() == 1 && !values.contains(Optional.empty());
   }
 
   void retain(Set<String> servers) {

@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The time zone in which notes are scheduled: the leader's. If each server used its own, a nightly
- * note would run once for each time zone. A server whose Java release does not have the leader's
+ * The time zone in which notes are scheduled: the leader sends its {@link ZoneAgreement}. If each server used its own, a nightly
+ * note would run once for each time zone. A server whose Java release does not have that
  * time zone uses its own. Thread-safe.
  */
 public final class ScheduleZone {

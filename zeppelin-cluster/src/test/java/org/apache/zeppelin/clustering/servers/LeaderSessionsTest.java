@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
+import org.apache.zeppelin.clustering.metadata.wire.ScheduleEntry;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.health.OwnFacts;
 import static org.apache.zeppelin.clustering.metadata.Await.eventually;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
@@ -386,5 +390,30 @@ public class LeaderSessionsTest {
       heartbeat("sa", A);
       pass(1);
     }
+  }
+
+  @Test
+  public void aNewLeaderKeepsTheZoneOfTheSchedulesUntilAllMembersHaveItsOwn() throws Exception {
+    String former = "GMT+03:17";
+    String own = TimeZone.getDefault().getID();
+    ScheduleEntry daily = new ScheduleEntry("0 0 2 * * ?", former, 1);
+    metadata.commit(List.of(Schema.ACTIVE_SCHEDULES.put("note", daily))).get();
+    cluster.elect(A);
+
+    assertEquals("the other member is silent", former, zoneFor("sa", A, own));
+    assertEquals(former, zoneFor("sb", B, former));
+    assertEquals(former, zoneFor("sa", A, own));
+
+    zoneFor("sb", B, own);
+    assertEquals(own, zoneFor("sa", A, own));
+  }
+
+  /** The zone of schedules that a server gets whose machine has the given one. */
+  private String zoneFor(String session, String server, String zone) {
+    ServerDetails details = new ServerDetails().setFacts(Map.of(OwnFacts.TIME_ZONE, zone));
+    return beat(new Heartbeat(server, session, new Load(1, 2, 3, 4), 1)
+            .setProcesses(List.of())
+            .setDetails(details))
+        .getTimeZone();
   }
 }
