@@ -274,8 +274,11 @@ public class RunReportsCases {
         login);
     assertHas(bob.paragraphOf(1, note, paragraph).get("results").toString(), "word given");
 
+    String given = text(runsOf(note).getAsJsonObject("last"), "id");
     runToItsEnd(note);
     assertHas(bob.paragraphOf(1, note, paragraph).get("results").toString(), "word own");
+    CommandLine.run(cluster, 2, "runs", note, given, "--repeat", "--wait", "--timeout=60", login);
+    assertHas(bob.paragraphOf(1, note, paragraph).get("results").toString(), "word given");
     Map<String, Object> large = Map.of("params", Map.of("word", "x".repeat(65_536)));
     HttpResponse<String> refused = bob.call(2, "POST", RUNS + "/" + note, large);
     assertEquals(refused.body(), 400, refused.statusCode());
@@ -381,6 +384,18 @@ public class RunReportsCases {
           browser,
           "broken <i>.*Failed at .*day=<i>.*\\Q" + MARKUP + "\\E.*\na slow one.*No run yet.*");
       assertEquals("0", browser.run("return document.querySelectorAll('img, #list i').length"));
+
+      filter(browser, "page/broken");
+      awaitRows(browser, "broken <i>.*");
+      press(browser, "Run now");
+      assertHas(browser.run("return document.querySelector('dialog').textContent"), "day=<i>");
+      press(browser, "Run the note");
+      JsonObject repeated =
+          cluster.await(
+              "the repetition",
+              () -> runsOf(broken),
+              runs -> runs.getAsJsonArray("history").size() == 2);
+      assertEquals("<i>", text(repeated.getAsJsonObject("last").getAsJsonObject("params"), "day"));
 
       filter(browser, "slow");
       awaitRows(browser, "a slow one.*");

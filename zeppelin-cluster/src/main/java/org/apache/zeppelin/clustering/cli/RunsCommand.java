@@ -50,16 +50,19 @@ final class RunsCommand extends ClusterCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "RUN",
-      description = "id of a run (default: the running one; for --wait, otherwise the last one)")
+      description = "id of a run (default: the running one; for --wait and --repeat, otherwise the last one)")
   private String runId;
 
   @Option(names = "--start", description = "run all paragraphs of the note as this user")
   private boolean start;
 
+  @Option(names = "--repeat", description = "like --start, with the parameters of RUN")
+  private boolean repeat;
+
   @Option(
       names = "--param",
       paramLabel = "NAME=VALUE",
-      description = "with --start: the value of a form for this run; can be repeated")
+      description = "with --start or --repeat: the value of a form for this run; can be repeated")
   private List<String> parameters = new ArrayList<>();
 
   @Option(names = "--cancel", description = "cancel the run")
@@ -92,7 +95,7 @@ final class RunsCommand extends ClusterCommand {
 
   @Override
   void prepare(ConnectionOptions options) throws CommandException {
-    if (note == null ? start || cancel || wait : note.isBlank()) {
+    if (note == null ? start || repeat || cancel || wait : note.isBlank()) {
       throw new CommandException(ExitStatus.USAGE, "Give NOTE: the id or the path of a note");
     }
     if (runId != null && runId.isBlank()) {
@@ -101,11 +104,14 @@ final class RunsCommand extends ClusterCommand {
     if (start && (cancel || runId != null)) {
       throw new CommandException(ExitStatus.USAGE, "Give --start without --cancel and RUN");
     }
+    if (repeat && (start || cancel)) {
+      throw new CommandException(ExitStatus.USAGE, "Give --repeat without --start and --cancel");
+    }
     if (note != null && only != null) {
       throw new CommandException(ExitStatus.USAGE, "Give either NOTE or --only");
     }
-    if (!start && !parameters.isEmpty()) {
-      throw new CommandException(ExitStatus.USAGE, "Give --param only with --start");
+    if (!start && !repeat && !parameters.isEmpty()) {
+      throw new CommandException(ExitStatus.USAGE, "Give --param only with --start or --repeat");
     }
     if (parameters.stream().anyMatch(parameter -> parameter.indexOf('=') < 1)) {
       throw new CommandException(ExitStatus.USAGE, "Give --param as NAME=VALUE");
@@ -130,12 +136,15 @@ final class RunsCommand extends ClusterCommand {
       return ExitStatus.OK;
     }
     String path = "runs/" + ClusterClient.encode(noteId(client, note));
-    if (!start && !cancel && !wait && runId == null) {
+    if (!start && !repeat && !cancel && !wait && runId == null) {
       Json one = client.get(path).body();
       print(one, history(one));
       return ExitStatus.OK;
     }
     Json run = start ? client.post(path, startRequest()).body() : chosen(client, path);
+    if (repeat) {
+      run = client.post(path, startRequest().with("repeat", run.get("id").text())).body();
+    }
     if (cancel) {
       run = client.delete(path + "/" + ClusterClient.encode(run.get("id").text())).body();
     }

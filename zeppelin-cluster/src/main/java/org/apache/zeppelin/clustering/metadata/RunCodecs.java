@@ -62,6 +62,9 @@ final class RunCodecs {
     json.add("parameters", run.parameters().isEmpty() ? null : textObject(run.parameters()));
     json.addProperty("origin", run.origin().map(Run.Trigger::name).orElse(null));
     json.add("readers", run.readers().isEmpty() ? null : array(run.readers()));
+    json.add(
+        "jsonParameters", run.jsonParameters().isEmpty() ? null : array(run.jsonParameters()));
+    json.addProperty("lacksParameters", run.lacksParameters() ? Boolean.TRUE : null);
     return withoutNulls(json);
   }
 
@@ -119,6 +122,8 @@ final class RunCodecs {
         .parameters(map(json, "parameters", JsonElement::getAsString))
         .origin(Optional.ofNullable(textOrNull(json, "origin")).map(Run.Trigger::valueOf))
         .readers(list(json, "readers"))
+        .jsonParameters(list(json, "jsonParameters"))
+        .lacksParameters(flag(json, "lacksParameters"))
         .build();
   }
 

@@ -34,6 +34,11 @@ public interface LocalRun {
     return Map.of();
   }
 
+  /** The parameters as the request has given them, with passwords; none if they are unreadable. */
+  default Map<String, Object> givenParameters() {
+    return Map.of();
+  }
+
   /** Shows the note as running. */
   void begin() throws IOException;
 

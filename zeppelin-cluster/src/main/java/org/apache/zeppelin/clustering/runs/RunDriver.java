@@ -161,7 +161,8 @@ public final class RunDriver {
     String warning = local.parameterWarning(state.run.outcome() == Run.Outcome.SUCCEEDED);
     Map<String, String> parameters = new HashMap<>(state.run.parameters());
     parameters.putAll(local.parameters());
-    state.run = state.run.toBuilder().parameterWarning(warning).parameters(parameters).build();
+    Run run = state.run.toBuilder().parameterWarning(warning).parameters(parameters).build();
+    state.run = Repetition.prepared(run, local.givenParameters());
   }
 
   /** Completes what a previous driver has begun. Returns true if the run goes on. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import org.apache.zeppelin.clustering.runs.Repetition;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -98,7 +99,7 @@ public final class RunRequests {
   }
 
   Outcome start(Request request) throws IOException {
-    return ofNote(request, Right.RUN, (call, note) -> call.start(note, parameters(request.body())));
+    return ofNote(request, Right.RUN, (call, note) -> call.start(note, request.body()));
   }
 
   Outcome cancel(Request request) throws IOException {
@@ -111,7 +112,7 @@ public final class RunRequests {
 
   /** Other fields are refused, because the note would run without the values in them. */
   private static Map<String, Object> parameters(JsonBody body) {
-    if (!Set.of("params").containsAll(body.values().keySet())) {
+    if (!Set.of("params", "repeat").containsAll(body.values().keySet())) {
       throw new IllegalArgumentException(
           "The request body must be empty, or {\"params\":{\"name\":\"value\"}}");
     }
@@ -275,7 +276,16 @@ public final class RunRequests {
       return Outcome.missing("Note " + noteId + " has no run " + runId + " among its last runs");
     }
 
-    Outcome start(String noteId, Map<String, Object> parameters) throws IOException {
+    Outcome start(String noteId, JsonBody body) throws IOException {
+      Map<String, Object> parameters = parameters(body);
+      if (body.fieldNames().contains("repeat")) {
+        String earlierId = body.text("repeat", "");
+        Optional<Run> earlier = all.find(noteId, earlierId);
+        if (earlier.isEmpty()) {
+          return unknown(noteId, earlierId);
+        }
+        parameters = Repetition.parameters(visible(earlier.get()), parameters);
+      }
       try {
         String runId = all.start(noteId, user, names, parameters);
         all.awaitTaken(noteId, runId);
@@ -316,11 +326,15 @@ public final class RunRequests {
     }
 
     private JsonObject json(Run run) {
+      return RunJson.forReader(visible(run), admin);
+    }
+
+    private Run visible(Run run) {
       boolean couldRead =
           run.readers().isEmpty()
               || !Collections.disjoint(run.readers(), names)
               || ownsAll.test(names);
-      return RunJson.forReader(couldRead ? run : run.withoutTexts(EARLIER), admin);
+      return couldRead ? run : run.withoutTexts(EARLIER);
     }
 
     private <T> JsonArray array(List<T> items, Function<T, JsonElement> json) {

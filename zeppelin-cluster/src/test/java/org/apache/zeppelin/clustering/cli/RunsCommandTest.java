@@ -248,4 +248,19 @@ public class RunsCommandTest extends Terminal {
       assertEquals(path + ": " + err, 0, runs(path, "--start"));
     }
   }
+
+  @Test
+  public void aRepetitionNamesItsRun() {
+    server
+        .on("GET runs/A", "{\"running\":[],\"history\":[" + FAILURE + "]}")
+        .on("POST runs/A", run("running", ""));
+    assertEquals(ExitStatus.USAGE, runs("--repeat"));
+    assertEquals(ExitStatus.USAGE, runs("A", "--repeat", "--start"));
+    assertEquals(ExitStatus.USAGE, runs("A", "--repeat", "--cancel"));
+
+    assertEquals(0, runs("A", "--repeat", "--param", "key=k"));
+
+    String sent = "POST runs/A {\"params\":{\"key\":\"k\"},\"repeat\":\"r1\"}";
+    assertTrue(server.requests().toString(), server.requests().contains(sent));
+  }
 }

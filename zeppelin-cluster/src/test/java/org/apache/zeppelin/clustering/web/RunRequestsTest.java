@@ -295,4 +295,43 @@ public class RunRequestsTest {
     assertEquals("R2", body("ann", "GET runs/R2").get("id").getAsString());
     assertFalse(expect(404, "bob", "GET runs/Sales").contains("secret"));
   }
+
+  @Test
+  public void aRepetitionHasTheParametersOfItsRun() {
+    runs.end(
+        runs.next(note("R1"))
+            .outcome(FAILED)
+            .parameters(Map.of("day", "friday", "boxes", "[\"a\"]", "text", "[1]", "key", "***"))
+            .jsonParameters(List.of("boxes")));
+
+    Answer refused = call("ann", "POST runs/R1", "{\"repeat\":\"r1\"}");
+    assertEquals(400, refused.status());
+    assertTrue(refused.json(), refused.json().contains("value of key"));
+    assertEquals(404, call("ann", "POST runs/R1", "{\"repeat\":\"r9\"}").status());
+    String content = "{\"repeat\":\"r1\",\"params\":{\"key\":\"k\"}}";
+    assertEquals(403, call("bob", "POST runs/R1", content).status());
+    assertEquals(List.of(), runs.running());
+
+    assertEquals(200, call("ann", "POST runs/R1", content).status());
+    assertEquals(
+        Map.of("day", "friday", "boxes", List.of("a"), "text", "[1]", "key", "k"),
+        runs.lastParameters());
+  }
+
+  @Test
+  public void noRunIsRepeatedWithParametersThatItsUserCannotSee() {
+    Map<String, String> miller = Map.of("customer", "Miller");
+    runs.end(runs.next(note("R1")).outcome(FAILED).parameters(miller).readers(List.of("bob")));
+    runs.end(runs.next("R1").outcome(FAILED).lacksParameters(true));
+    runs.end(runs.next("R1").outcome(FAILED).parameters(Map.of("sql", "x".repeat(200) + "...")));
+
+    for (String run : List.of("r1", "r2", "r3")) {
+      Answer refused = call("ann", "POST runs/R1", "{\"repeat\":\"" + run + "\"}");
+      assertEquals(refused.json(), 400, refused.status());
+      assertTrue(refused.json(), refused.json().contains(run + " cannot be repeated"));
+      assertFalse(refused.json(), refused.json().matches(".*(Miller|customer).*"));
+    }
+    assertEquals(List.of(), runs.running());
+    assertTrue(body("ann", "GET runs/R1/r1").get("paramsIncomplete").getAsBoolean());
+  }
 }

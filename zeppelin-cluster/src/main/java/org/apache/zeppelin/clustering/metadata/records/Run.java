@@ -58,6 +58,9 @@ public final class Run implements Cloneable {
   /** Follows the beginning of a long value. */
   public static final String CUT = "...";
 
+  /** A longer value is {@link #CUT}, because the parameters are part of each commit of a run. */
+  public static final int MOST_VALUE_CHARS = 200;
+
   private final String id;
   private final String noteId;
   private String user = "";
@@ -77,6 +80,8 @@ public final class Run implements Cloneable {
   private String warning = "";
   private String parameterWarning = "";
   private Map<String, String> parameters = Map.of();
+  private List<String> jsonParameters = List.of();
+  private boolean lacksParameters;
   private List<String> readers = List.of();
   private String version = "";
 
@@ -196,6 +201,16 @@ public final class Run implements Cloneable {
     return parameters;
   }
 
+  /** The names of the {@link #parameters} whose values were no texts, and are recorded as JSON. */
+  public List<String> jsonParameters() {
+    return jsonParameters;
+  }
+
+  /** True if the request has given more than the {@link #parameters}. */
+  public boolean lacksParameters() {
+    return lacksParameters;
+  }
+
   /**
    * The users and roles that could read the note when the run was requested; empty if everybody
    * could. Later readers get the run {@link #withoutTexts}.
@@ -208,6 +223,8 @@ public final class Run implements Cloneable {
   public Run withoutTexts(String reason) {
     return toBuilder()
         .parameters(Map.of())
+        .jsonParameters(List.of())
+        .lacksParameters(lacksParameters || !parameters.isEmpty())
         .error(outcome == Outcome.FAILED ? reason : error)
         .build();
   }
@@ -329,6 +346,16 @@ public final class Run implements Cloneable {
 
     public Builder parameters(Map<String, String> value) {
       run.parameters = Collections.unmodifiableMap(new TreeMap<>(value));
+      return this;
+    }
+
+    public Builder jsonParameters(List<String> value) {
+      run.jsonParameters = List.copyOf(value);
+      return this;
+    }
+
+    public Builder lacksParameters(boolean value) {
+      run.lacksParameters = value;
       return this;
     }
 

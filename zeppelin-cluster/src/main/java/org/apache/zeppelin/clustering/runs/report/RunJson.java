@@ -55,6 +55,9 @@ public final class RunJson {
       run.parameters().forEach(values::addProperty);
       json.add("params", values);
     }
+    if (run.lacksParameters()) {
+      json.addProperty("paramsIncomplete", true);
+    }
     return json;
   }
 

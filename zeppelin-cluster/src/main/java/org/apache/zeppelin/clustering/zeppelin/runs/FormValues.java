@@ -31,7 +31,6 @@ final class FormValues {
 
   // The parameters are part of each commit of their run.
   private static final int MOST_NAMES = 50;
-  private static final int MOST_CHARS = 200;
 
   private final Map<String, Set<String>> formsByParagraph = new HashMap<>();
   private final Set<String> passwords = new HashSet<>();
@@ -91,9 +90,9 @@ final class FormValues {
   }
 
   private static String cut(String text) {
-    return text.codePointCount(0, text.length()) <= MOST_CHARS
+    return text.codePointCount(0, text.length()) <= Run.MOST_VALUE_CHARS
         ? text
-        : text.substring(0, text.offsetByCodePoints(0, MOST_CHARS)) + Run.CUT;
+        : text.substring(0, text.offsetByCodePoints(0, Run.MOST_VALUE_CHARS)) + Run.CUT;
   }
 
   String withoutPasswords(String output) {

@@ -260,6 +260,11 @@ public final class ZeppelinRun implements LocalRun {
         : formValues().recorded(parameters.given);
   }
 
+  @Override
+  public Map<String, Object> givenParameters() {
+    return parameters.given;
+  }
+
   private boolean hasPersonalValues() {
     return wasPersonalised || note.isPersonalizedMode();
   }

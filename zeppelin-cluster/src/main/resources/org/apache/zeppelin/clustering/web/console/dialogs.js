@@ -47,6 +47,9 @@ export function ask({title, lines = [], content = [], yes, no = yes ? 'Cancel' :
         : error instanceof Refused ? error.message
         : 'The server does not answer. It may have done this: look at the lists before you try again.';
       confirm.disabled = false;
+      if (!dialog.open) {
+        tell([h('b', null, title), ' This has failed. ', problem.textContent]);
+      }
     }
   }
 

@@ -78,6 +78,8 @@ export function lists(changed) {
         const text = words.length > 0 && textOf(row);
         return words.every(word => text.includes(word));
       },
+      /** For rows in which only the path tells them apart. An id matches only as a whole. */
+      matchesNote: ({id, path}) => words.every(word => path.toLowerCase().includes(word) || word === id.toLowerCase()),
       limit: rows => rows.slice(0, state.length),
       rest: (rows, empty) => rows.length === 0
         ? h('p', {class: 'more'}, words.length > 0 ? `Nothing here contains “${state.filter}”.` : empty)

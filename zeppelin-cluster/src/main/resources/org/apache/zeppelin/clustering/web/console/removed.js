@@ -94,11 +94,11 @@ export function removed(changed) {
     cell('acts', works && [action('Restore', () => restore(note)), action('Delete for good', () => remove(note))]));
 
   /**
-   * @param {{works: boolean, filtered: boolean, matches: (row: Element) => boolean, limit: (rows: Element[]) => Element[],
+   * @param {{works: boolean, filtered: boolean, matchesNote: (note: RemovedNote) => boolean, limit: (rows: Element[]) => Element[],
    *   rest: (rows: {length: number}, empty: string) => Element}} view
    */
-  function show({works, filtered, matches, limit, rest}) {
-    const rows = (answer?.notes ?? []).map(note => noteRow(note, works)).filter(matches);
+  function show({works, filtered, matchesNote, limit, rest}) {
+    const rows = (answer?.notes ?? []).filter(matchesNote).map(note => noteRow(note, works));
     return [
       problem && h('p', {class: 'more stale', role: 'alert'}, icon('warning', 'warning'), problem),
       answer && h('div', {id: 'removed-list'},

@@ -3,7 +3,7 @@
 import {h} from './dom.js';
 import {LoggedOut, Refused, call, path} from './api.js';
 import {ROOT, folder, fullName, name, noteLink} from './bar.js';
-import {ask} from './dialogs.js';
+import {ask, choice} from './dialogs.js';
 import {icon} from './icons.js';
 import {action, cell, head, row, sorted, table, valued} from './table.js';
 import {versionLink} from './versions.js';
@@ -142,11 +142,20 @@ export function runs(changed) {
     load();
   }
 
-  const start = (note, user) => ask({
-    title: `Run ${fullName(note)} now?`,
-    lines: [`All paragraphs run as ${user}, and replace their results.`, note.cron && 'If the schedule is due meanwhile, that run is skipped.'],
-    yes: 'Run the note', did: `The run of ${name(note)} has started.`, send: () => call('POST', path('runs', note.id))
-  }, load);
+  function start(note, user) {
+    const shown = note.failure || note.last;
+    const hasParameters = shown?.params || shown?.paramsIncomplete;
+    ask({
+      title: `Run ${fullName(note)} now?`,
+      lines: [`All paragraphs run as ${user}, and replace their results.`, note.cron && 'If the schedule is due meanwhile, that run is skipped.'],
+      content: hasParameters ? [
+        choice('repeat', shown.id, true, `With the parameters of the ${note.failure ? 'failed' : 'last'} run`,
+          shown.paramsIncomplete ? 'They are not all listed, so this run cannot be repeated here.' : parameters(shown)),
+        choice('repeat', '', false, 'With the values that are saved in the note')] : [],
+      yes: 'Run the note', did: `The run of ${name(note)} has started.`,
+      send: form => call('POST', path('runs', note.id), form.get('repeat') ? {repeat: form.get('repeat')} : undefined)
+    }, load);
+  }
 
   const cancel = (note, run) => ask({
     title: `Cancel the run of ${fullName(note)}?`,
