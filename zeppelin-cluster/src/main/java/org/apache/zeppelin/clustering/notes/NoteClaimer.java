@@ -45,6 +45,9 @@ public final class NoteClaimer {
   /** Notes that are claimed for {@link #whileUnused}, each with the end of that call. */
   private final Map<String, CompletableFuture<Void>> borrowed = new ConcurrentHashMap<>();
 
+  /** The session of each note whose last claim has failed, but can still be committed. */
+  private final Map<String, String> unanswered = new ConcurrentHashMap<>();
+
   /** Reads or writes the stored form of notes that no server has open. */
   @FunctionalInterface
   public interface UnusedAction {
@@ -128,12 +131,42 @@ public final class NoteClaimer {
       if (other.isPresent()) {
         return other;
       }
-      Result result = commitClaim(noteId, session, Row.versionOf(entry), List.of());
+      Result result;
+      try {
+        result = commitClaim(noteId, session, Row.versionOf(entry), List.of());
+      } catch (MetadataException e) {
+        unanswered.put(noteId, session);
+        throw e;
+      }
       if (result.getCode() == ResultCode.OK) {
+        unanswered.remove(noteId);
         taken(noteId, new NoteClaims.Claim(session, result.getIndex()), recovery);
         return Optional.empty();
       }
       entry = Schema.NOTE_CLAIMS.conflict(result);
+    }
+  }
+
+  /** Releases the claims that were committed after their requests had failed. */
+  public void releaseUnanswered() {
+    unanswered.keySet().forEach(this::releaseUnanswered);
+  }
+
+  private void releaseUnanswered(String noteId) {
+    synchronized (claims.monitor(noteId)) {
+      String session = unanswered.get(noteId);
+      MetadataView view = metadata.local();
+      if (session == null || claims.keeps(noteId) || view.session(session).isEmpty()) {
+        unanswered.remove(noteId);
+      } else if (!borrowed.containsKey(noteId)) {
+        view.row(Schema.NOTE_CLAIMS, noteId)
+            .filter(entry -> entry.value().getOwner().equals(servers.id()))
+            .ifPresent(
+                entry -> {
+                  releaser.giveBack(noteId, new NoteClaims.Claim(session, entry.version()));
+                  unanswered.remove(noteId);
+                });
+      }
     }
   }
 

@@ -20,8 +20,10 @@ import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.Before;
 import org.junit.Test;
@@ -75,6 +77,27 @@ public class UnusedNotesTest {
     assertEquals(index + 2, metadata.local().index());
     assertEquals(Set.of(), claimed());
     assertThrows(IOException.class, () -> write(List.of("1")));
+  }
+
+  @Test
+  public void aClaimThatIsCommittedAfterItsRequestHasFailedIsReleased() throws IOException {
+    List<Command> late = new ArrayList<>();
+    for (String noteId : List.of("unused", "used")) {
+      metadata.beforeNextCommit(
+          commands -> {
+            late.addAll(commands);
+            throw new MetadataException("no answer");
+          });
+      assertThrows(MetadataException.class, () -> claimer.claim(noteId, Optional.empty()));
+    }
+    claimer.releaseUnanswered();
+    metadata.commit(late).join();
+    assertEquals(Set.of("unused", "used"), claimed());
+    claimer.claim("used", Optional.empty());
+
+    claimer.releaseUnanswered();
+
+    assertEquals(Set.of("used"), claimed());
   }
 
   @Test

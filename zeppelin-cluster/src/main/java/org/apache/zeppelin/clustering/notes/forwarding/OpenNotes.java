@@ -180,7 +180,13 @@ public final class OpenNotes implements AutoCloseable {
             new IdleNotes(
                 settings.get(Settings.NOTE_IDLE_MS), settings.get(Settings.NOTE_IDLE_MAX_BYTES)),
             nanoTicker);
-    this.cleaning = reconciler.action("idle-notes", cleanup::run);
+    this.cleaning =
+        reconciler.action(
+            "idle-notes",
+            () -> {
+              cleanup.run();
+              claimer.releaseUnanswered();
+            });
     this.releasing = reconciler.action("removed-notes", releaser::releaseGone);
   }
 
