@@ -433,6 +433,14 @@ scenario('an insertion follows its neighbour', (world, tab, colleague) => {
   assert.deepEqual(order(world), ['theirs', 'n1', 'mine', 'n2']);
 });
 
+scenario('a typed cron expression is saved with the other settings, also unsaved ones', (world, tab) => {
+  tab.send('NOTE_UPDATE', {id: 'n', config: {looknfeel: 'report'}});
+  tab.exchange.typedSchedule(' 0 0 2 * * ? ');
+  world.settle();
+  const {cron, looknfeel} = world.owner.note.config;
+  assert.deepEqual([cron, looknfeel, tab.told], ['0 0 2 * * ?', 'report', []]);
+});
+
 scenario('settings and form values of the note are joined, and a run needs the values that it saw', (world, tab, colleague) => {
   const set = (page, config, noteParams) => {
     page.send('NOTE_UPDATE', {id: 'n', config});

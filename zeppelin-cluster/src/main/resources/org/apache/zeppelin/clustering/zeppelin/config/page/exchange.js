@@ -10,6 +10,7 @@
  * saved. */
 
 import {Edits} from './edits.js';
+import {WHOLE_NOTE} from './fields.js';
 import {equal, fillIn, longTexts} from './note.js';
 import {BINDS, cannotWait, objection, overtakes, premiseOf, refuseBehind} from './premises.js';
 
@@ -156,6 +157,17 @@ export class Exchange {
       this.binds = [...this.recentBinds(), ...BINDS.test(op) ? this.requests.slice(-1) : []];
     }
     this.proceed();
+  }
+
+  /**
+   * Saves an expression from the clock menu. The new interface sends only its presets.
+   * @param {string} cron
+   */
+  typedSchedule(cron) {
+    if (this.edits && !this.edits.hidden) {
+      const {title, config} = this.edits.fields(WHOLE_NOTE);
+      this.fromPage({op: 'NOTE_UPDATE', data: {id: this.edits.note.id, name: title, config: {...config, cron: cron.trim()}}, ...this.login});
+    }
   }
 
   /**

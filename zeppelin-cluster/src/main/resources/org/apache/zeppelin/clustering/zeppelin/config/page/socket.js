@@ -35,6 +35,12 @@ addEventListener('input', ({target}) => {
   }
 }, true);
 
+addEventListener('change', ({target}) => {
+  if (target instanceof HTMLInputElement && target.matches('div:has(> .cron-preset) + div > [nz-input]') && !past.isOpen()) {
+    lasting?.step(() => lasting?.exchange.typedSchedule(target.value));
+  }
+}, true);
+
 /**
  * @param {string} url
  * @param {import('./link.js').WireEvents} events
