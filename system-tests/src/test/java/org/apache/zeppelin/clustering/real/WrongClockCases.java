@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import java.time.LocalDateTime;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assume.assumeTrue;
 
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -67,7 +67,8 @@ public class WrongClockCases {
     ann.lead(1);
     ann.awaitHealth(1, "the time zone");
     String noon = schedule(1, "0 0 12 1 1 ? 2098");
-    String due = LocalDateTime.of(2098, 1, 1, 12, 0).atZone(ZoneId.systemDefault()).toInstant().toString();
+    String due =
+        LocalDateTime.of(2098, 1, 1, 12, 0).atZone(ZoneId.systemDefault()).toInstant().toString();
     awaitRuns(schedule(3, inHours(0, 1)));
 
     ann.lead(3);

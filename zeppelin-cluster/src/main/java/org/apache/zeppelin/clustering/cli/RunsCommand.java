@@ -50,7 +50,8 @@ final class RunsCommand extends ClusterCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "RUN",
-      description = "id of a run (default: the running one; for --wait and --repeat, otherwise the last one)")
+      description =
+          "id of a run (default: the running one; for --wait and --repeat, otherwise the last one)")
   private String runId;
 
   @Option(names = "--start", description = "run all paragraphs of the note as this user")

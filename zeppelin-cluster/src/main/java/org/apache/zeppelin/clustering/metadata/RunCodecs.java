@@ -62,8 +62,7 @@ final class RunCodecs {
     json.add("parameters", run.parameters().isEmpty() ? null : textObject(run.parameters()));
     json.addProperty("origin", run.origin().map(Run.Trigger::name).orElse(null));
     json.add("readers", run.readers().isEmpty() ? null : array(run.readers()));
-    json.add(
-        "jsonParameters", run.jsonParameters().isEmpty() ? null : array(run.jsonParameters()));
+    json.add("jsonParameters", run.jsonParameters().isEmpty() ? null : array(run.jsonParameters()));
     json.addProperty("lacksParameters", run.lacksParameters() ? Boolean.TRUE : null);
     return withoutNulls(json);
   }

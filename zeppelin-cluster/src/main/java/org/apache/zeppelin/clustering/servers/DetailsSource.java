@@ -70,7 +70,8 @@ public final class DetailsSource {
    *
    * @param missing true if the leader has no details
    */
-  @SuppressWarnings("ReferenceEquality") // Equal details are repeated, because a heartbeat can fail.
+  @SuppressWarnings(
+      "ReferenceEquality") // Equal details are repeated, because a heartbeat can fail.
   void addTo(Heartbeat heartbeat, boolean missing) {
     List<WaitingStart> starts = readyWaiting;
     ServerDetails details = ready;

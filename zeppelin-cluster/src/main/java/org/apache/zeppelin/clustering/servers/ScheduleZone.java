@@ -6,9 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The time zone in which notes are scheduled: the leader sends its {@link ZoneAgreement}. If each server used its own, a nightly
- * note would run once for each time zone. A server whose Java release does not have that
- * time zone uses its own. Thread-safe.
+ * The time zone in which notes are scheduled: the leader sends its {@link ZoneAgreement}. If each
+ * server used its own, a nightly note would run once for each time zone. A server whose Java
+ * release does not have that time zone uses its own. Thread-safe.
  */
 public final class ScheduleZone {
 

@@ -79,7 +79,8 @@ public final class Servers implements AutoCloseable {
     this.reconciler = new Reconciler(metadata, heartbeats.operations());
     this.drain = new OwnDrain(identity);
     this.session =
-        new ServerSession(metadata, identity, drain, settings, heartbeats, zone, clock, reconciler, nanoTicker);
+        new ServerSession(
+            metadata, identity, drain, settings, heartbeats, zone, clock, reconciler, nanoTicker);
     this.waiting = new SessionWait(metadata, identity.id(), session, nanoTicker);
     this.directory = new ServerDirectory(metadata, session::state, session::silentNanos);
   }

@@ -587,7 +587,8 @@ public final class OwnStorage implements AutoCloseable {
     mirror = Optional.of(started);
     export(
         reconciler
-            .action("mirror", () -> session.get().ifPresent(started::run)).lengthy()
+            .action("mirror", () -> session.get().ifPresent(started::run))
+            .lengthy()
             .every(settings.get(Settings.MIRROR_INTERVAL_MS)));
   }
 

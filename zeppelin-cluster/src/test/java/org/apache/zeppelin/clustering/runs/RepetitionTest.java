@@ -6,8 +6,8 @@ import static org.junit.Assert.assertThrows;
 
 import java.util.List;
 import java.util.Map;
-import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.junit.Test;

@@ -79,7 +79,8 @@ final class LastWrites {
             .parallel(RemoteCopy.PARALLEL)
             .backOff(CopyTerm.WRITE_PAUSE_MILLIS, CopyTerm.WRITE_PAUSE_MILLIS)
             .uninterrupted();
-    this.rounds = reconciler.single("copy-end", () -> attempt(this::round)).lengthy().uninterrupted();
+    this.rounds =
+        reconciler.single("copy-end", () -> attempt(this::round)).lengthy().uninterrupted();
   }
 
   /** Returns when the copy is complete, or after 20 s. */

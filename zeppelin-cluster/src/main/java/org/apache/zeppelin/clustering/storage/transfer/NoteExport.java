@@ -122,7 +122,11 @@ public final class NoteExport implements AutoCloseable {
   public void start(Reconciler reconciler) {
     task =
         Optional.of(
-            reconciler.single("plain-copy", this::run).lengthy().uninterrupted().onLog(PERIOD_MILLIS));
+            reconciler
+                .single("plain-copy", this::run)
+                .lengthy()
+                .uninterrupted()
+                .onLog(PERIOD_MILLIS));
   }
 
   /** Copies the notes that are due. Returns true if the copy is up to date. */

@@ -186,7 +186,8 @@ public final class NoteImport {
     task =
         servers
             .reconciler()
-            .action("import", () -> reading.run(this::step)).lengthy()
+            .action("import", () -> reading.run(this::step))
+            .lengthy()
             .backOff(RETRY_MILLIS, RETRY_MILLIS)
             .uninterrupted();
     if (!complete || mayHaveMendedFiles()) {

@@ -96,7 +96,12 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     this.services = services;
     // An interrupt would close the index.
     this.following =
-        services.servers().reconciler().single("search-index", this::follow).lengthy().uninterrupted();
+        services
+            .servers()
+            .reconciler()
+            .single("search-index", this::follow)
+            .lengthy()
+            .uninterrupted();
     this.zeppelin = zeppelin;
     this.notes = notes;
     this.owners = open.owners();
