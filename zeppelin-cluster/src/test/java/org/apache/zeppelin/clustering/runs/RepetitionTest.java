@@ -12,6 +12,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.junit.Test;
 
+/** What a repetition gets from the record of a run. */
 public class RepetitionTest {
 
   private static final Map<String, Object> GIVEN =
