@@ -13,6 +13,34 @@ scenario('a new owner causes no redraw, and unsent text stays', (world, tab) => 
   assert.deepEqual([tab.shown, tab.told, tab.editor('n1').text], [[], [], 'x draft']);
 });
 
+for (const [event, happen] of Object.entries({
+  'a new owner': (world) => world.owner.crash(),
+  'a new connection': (world, tab) => {
+    world.owner.leave(tab.connection);
+    tab.connect();
+  },
+  'a turn to another note': (world, tab) => tab.send('GET_NOTE', {id: 'm'}),
+  'a closed page': (world, tab) => tab.exchange.leaving(false),
+})) {
+  scenario(`${event} saves the text that an editor has not sent`, (world, tab) => {
+    tab.type('n1', 'x draft');
+    happen(world, tab);
+    world.settle();
+    assert.deepEqual([world.texts(), tab.told], [['x draft', 'x'], []]);
+  });
+}
+
+scenario('the browser asks before a page is left, until its text is saved', (world, tab) => {
+  const asks = [tab.exchange.leaving(false)];
+  tab.type('n1', 'x draft');
+  asks.push(tab.exchange.leaving(false));
+  /* The page gets no further tick. */
+  world.deliver();
+  assert.equal(world.owner.note.paragraphs[0].text, 'x draft');
+  world.settle();
+  assert.deepEqual([...asks, tab.exchange.leaving(false)], [false, true, false]);
+});
+
 scenario('the script shows a lasting notice, and leaves others to Zeppelin', (world, tab) => {
   tab.exchange.fromServer({op: 'NOTICE', data: {notice: 'new process', lasting: true}});
   tab.exchange.fromServer({op: 'NOTICE', data: {notice: 'other'}});

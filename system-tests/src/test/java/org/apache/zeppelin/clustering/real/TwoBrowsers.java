@@ -56,8 +56,15 @@ final class TwoBrowsers extends SharedServers {
       Typist user = new Typist(rest, name + (classic ? "-classic" : "-new"));
       users.add(user);
       user.browser.devTools("Browser.setDownloadBehavior", Map.of("behavior", "deny"));
-      user.logIn(rest.url(users.size()), classic, name, Office.PASSWORDS.get(name));
+      enter(user);
     }
+  }
+
+  /** Leaves the present page of a user, and opens the start page with a new login. */
+  void enter(Typist user) throws Exception {
+    int server = users.indexOf(user) + 1;
+    String name = server == 1 ? "ann" : "bob";
+    user.logIn(rest.url(server), server == 2, name, Office.PASSWORDS.get(name));
   }
 
   /** Each case has its own notes. */

@@ -99,6 +99,8 @@ export class Edits {
     this.discarded = new Map();
     /** @type {Map<string, string>} by paragraph id: the text that Zeppelin's code takes for saved despite a draft */
     this.beforeDraft = new Map();
+    /** @type {Map<string, string>} by paragraph id: the last text that was handed back to the user unsaved */
+    this.givenUp = new Map();
     /** @type {Map<string, string[]>} by id: digests of the fields that "Run all" has sent, and the owner has not reported */
     this.unreached = new Map();
     /** @type {Map<string, Map<string, string>>} by id and name: what the user has typed in forms, and no request has carried */
@@ -267,6 +269,11 @@ export class Edits {
         this.add({op: 'PATCH_PARAGRAPH', data: {id}}, undefined, editor.read());
       }
     }
+  }
+
+  /** Queues all drafts, except those that were given up. A text that is too large would break each new connection. */
+  addUnsent() {
+    this.addDrafts(this.note.paragraphs.filter(({id}) => this.givenUp.get(id) !== this.shown(id)));
   }
 
   /** The new interface makes no patch for an editor that the user has emptied. */
@@ -722,6 +729,10 @@ export class Edits {
     const old = this.note;
     this.addDrafts(old.paragraphs.filter(({id, text}) =>
       whole || texts.get(id) !== (text ?? '') || this.requests.some(({edit}) => edit?.id === id)));
+    if (saved !== undefined) {
+      /* After a round, the user takes all text for saved. Zeppelin sends it only after a pause in typing. */
+      this.addUnsent();
+    }
     const shown = old.paragraphs.map(({id}) => this.wanted(id));
     /* The note also records a patch for a paragraph that it had lost already. */
     const orphans = old.paragraphs.map(({id}) => texts.has(id) ? undefined : this.unconfirmed(id));
@@ -736,8 +747,6 @@ export class Edits {
         this.copies.keep(copy, whole || at < 0 ? undefined : {...old.paragraphs[at], text});
         texts.set(copy.id, copy.text ?? '');
       }
-      /* Zeppelin leaves the forms of the note out of a user's copy. */
-      Object.assign(note, !whole && {noteForms: old.noteForms, noteParams: old.noteParams});
     }
     /** @type {string[]} */
     const otherTexts = [];

@@ -121,6 +121,18 @@ export class Exchange {
     return this.requests.filter(({kind}) => kind === 'change' || kind === 'command');
   }
 
+  /**
+   * Sends the text that only the editors have, because the user is about to close or reload the page.
+   * @param {boolean} delayed whether a change has waited for a while
+   * @returns {boolean} whether the browser must ask the user first
+   */
+  leaving(delayed) {
+    this.edits?.addUnsent();
+    const atRisk = this.unsaved().some(({state, edit}) => delayed || this.phase !== 'open' || state === 'new' || edit);
+    this.proceed();
+    return atRisk;
+  }
+
   /** What the user reads during an interruption. */
   advice() {
     return this.unsaved().length > 0 || this.edits?.hasDrafts()
@@ -149,6 +161,9 @@ export class Exchange {
       const kind = VIEWS.has(op) ? 'view' : READS.test(op) ? 'read' : 'command';
       const premise = op === 'NOTE_RENAME' && this.edits?.note.id === data.id && edits ? premiseOf(message, edits) : undefined;
       const early = BINDS.test(op) && edits && overtakes(message, edits);
+      if (kind === 'view') {
+        this.edits?.addUnsent();
+      }
       const outdated = this.askingEditor(message);
       if (outdated) {
         this.remove(outdated);
@@ -656,6 +671,9 @@ export class Exchange {
       refuseBehind(request, this.requests);
       this.remove(request);
       const text = edit ? edit.after !== edit.before && edit.after : since === undefined && message.data?.paragraph;
+      if (edit) {
+        this.edits?.givenUp.set(edit.id, edit.after);
+      }
       if (text) {
         this.page.tell(`This text was not saved. ${reason}.`, {id: edit?.id ?? text, text});
       } else if (!explained) {

@@ -280,11 +280,11 @@ class LastingSocket extends EventTarget {
 
   /** Whether closing the page would lose changes. */
   holdsChanges() {
-    const troubled = this.exchange.phase !== 'open' || this.delayTicks > 2;
-    if (troubled) {
-      this.step(() => this.exchange.edits?.addDrafts());
-    }
-    return this.exchange.unsaved().some(({state}) => troubled || state === 'new');
+    let holds = false;
+    this.step(() => {
+      holds = this.exchange.leaving(this.delayTicks > 2);
+    });
+    return holds;
   }
 }
 
