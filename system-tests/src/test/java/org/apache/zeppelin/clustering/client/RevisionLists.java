@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 /** Tells the named revisions from the automatic versions in the list that a page gets. */
 public final class RevisionLists {
   private static final Pattern AUTOMATIC =
-      Pattern.compile("Before \\S+ \\w+ed (the|a|all) \\w+|(Before|After) a .*run (as|by) .*");
+      Pattern.compile(
+          "Before \\S+ (\\w+ed (the|a|all) \\w+|replaced .*)|(Before|After) a .*run (as|by) .*");
 
   private RevisionLists() {}
 

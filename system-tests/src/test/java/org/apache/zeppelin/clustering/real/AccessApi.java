@@ -42,6 +42,13 @@ final class AccessApi {
 
   /** Returns the REST calls that can concern a note, as method and path below {@code /api}. */
   static Set<String> calls() throws IOException, ReflectiveOperationException {
+    Set<String> calls = routes();
+    calls.removeIf(call -> !call.matches("\\w+ /notebook(/.*)?") && !call.contains("{noteId}"));
+    return calls;
+  }
+
+  /** Returns all REST calls, in the same form. */
+  static Set<String> routes() throws IOException, ReflectiveOperationException {
     Set<String> calls = new TreeSet<>();
     try (URLClassLoader loader = libraries();
         JarFile server = new JarFile(jar("zeppelin-server-*.jar").toFile())) {
@@ -61,13 +68,10 @@ final class AccessApi {
       throws ReflectiveOperationException {
     String below = path(method);
     String path = base + (below.isEmpty() || below.startsWith("/") ? "" : "/") + below;
-    if (!path.equals("/notebook") && !path.startsWith("/notebook/") && !path.contains("{noteId}")) {
-      return;
-    }
     for (Annotation annotation : method.getAnnotations()) {
       String name = annotation.annotationType().getSimpleName();
       if (METHODS.contains(name)) {
-        calls.add(name + " " + path);
+        calls.add(name + " " + path.replace("//", "/"));
       }
     }
   }

@@ -72,9 +72,8 @@ public class AccessMatrixIT {
             .filter(Objects::nonNull)
             .collect(Collectors.toList());
     notes.add(CONTROL);
-    stage =
-        AccessStage.open(
-            FOLDER.getRoot().toPath(), PLAIN, List.of(AccessOnlookers.GUEST), notes, HOME);
+    List<String> others = List.of(AccessOnlookers.GUEST, AccessSecrets.USER);
+    stage = AccessStage.open(FOLDER.getRoot().toPath(), PLAIN, others, notes, HOME);
   }
 
   private static AccessStage.Secret stored(int number) {
@@ -170,6 +169,14 @@ public class AccessMatrixIT {
     none(new AccessCalls(stage, note).tryDisguises());
     none(new AccessCalls(stage, note).tryCluster());
     none(new AccessCalls(stage, note).tryAll(AccessApi.calls()));
+  }
+
+  @Test
+  public void noAnswerToAUserWithoutRightsHasASecret() throws Exception {
+    assumeFalse("needs a cluster", PLAIN);
+    AccessSecrets secrets = new AccessSecrets(stage);
+    secrets.plant(9_006);
+    none(List.copyOf(secrets.search()));
   }
 
   private static void none(List<String> wrong) {

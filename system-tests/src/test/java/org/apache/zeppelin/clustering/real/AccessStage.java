@@ -79,6 +79,7 @@ final class AccessStage implements AutoCloseable {
     options.addAll(
         List.of(
             "--set", "zeppelin.notebook.default.owner.username=role-" + AccessRole.KEEPER.user));
+    options.addAll(List.of("--set", AccessSecrets.CONFIGURATION));
     options.addAll(List.of("--set", "zeppelin.cluster.note.idle.ms=" + IDLE_MILLIS));
     RealCluster cluster =
         Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
@@ -108,7 +109,13 @@ final class AccessStage implements AutoCloseable {
     lines.add("[roles]");
     names.forEach(n -> lines.add("role-" + n + " = *"));
     lines.add("admin = *");
-    lines.addAll(List.of("[urls]", "/api/version = anon", "/** = authc", ""));
+    // The rules that docs/logins.md gives.
+    lines.addAll(List.of("[urls]", "/api/version = anon"));
+    lines.add("/api/interpreter/setting/restart/** = authc");
+    for (String part : List.of("interpreter", "notebook-repositories", "configurations", "admin")) {
+      lines.add("/api/" + part + "/** = authc, roles[admin]");
+    }
+    lines.addAll(List.of("/** = authc", ""));
     return String.join("\n", lines);
   }
 

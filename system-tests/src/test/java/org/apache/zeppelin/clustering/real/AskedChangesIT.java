@@ -19,6 +19,7 @@ import org.junit.runners.Suite.SuiteClasses;
   AskedChangesCases.class,
   HistoryCases.class,
   KeptHistoryCases.class,
+  LossesCases.class,
   LostDiskCases.class,
   LastUsersCases.class
 })

@@ -174,6 +174,7 @@ public class HistoryCases {
   @Test
   public void aVersionShowsNoPersonalCopy() throws Exception {
     String note = bob.note(2, "slips/personal", "%sample echo ${v}", "%sample echo other");
+    bob.permit(2, note, List.of("bob"), List.of("bob"), List.of("ann"));
     List<String> ids = bob.paragraphIds(2, note);
     try (Browser own = Browser.open(bob, 2, note);
         Browser other = Browser.connect(ann, 1)) {

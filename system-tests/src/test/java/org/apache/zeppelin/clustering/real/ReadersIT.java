@@ -338,7 +338,7 @@ public class ReadersIT {
   }
 
   @Test
-  public void aVersionIsForThoseWhoCouldReadItsTextAlsoAfterRestores() throws Exception {
+  public void aVersionIsForThoseWhoWereNamedAtItsTimeAlsoAfterRestores() throws Exception {
     String note = owner.note(1, "past/periods");
     String first = slip(note, "private");
     stage.permit(note, Map.of("readers", List.of("role-" + WRITER)));
@@ -363,9 +363,9 @@ public class ReadersIT {
             });
     for (AccessRace.Event each : returns) {
       each.run();
-      assertEquals(List.of(byRole, open), seen(writer, note, first, byRole, between, open));
-      assertEquals(List.of(open), seen(other, note, first, byRole, between, open));
-      assertEquals(List.of(first, between), seen(owner, note, first, between));
+      assertEquals(List.of(byRole), seen(writer, note, first, byRole, between, open));
+      assertEquals(List.of(), seen(other, note, first, byRole, between, open));
+      assertEquals(List.of(first, between, open), seen(owner, note, first, between, open));
     }
     stage.permit(note, Map.of("owners", List.of(WRITER)));
     assertEquals(List.of(first, between), seen(writer, note, first, between));

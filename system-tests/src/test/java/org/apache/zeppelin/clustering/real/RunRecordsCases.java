@@ -226,7 +226,7 @@ public class RunRecordsCases {
 
     RealCluster ann = SHARED.as("ann", "s3cret-a");
     String runs = ann.get(2, RUNS + note).toString();
-    assertHas(runs, "could not read the note");
+    assertHas(runs, "The error is only for the users");
     assertLacks(runs, "hunter2");
     assertLacks(runs, "the day");
     assertHas(bob.get(2, RUNS + note).toString(), "hunter2 on the day");

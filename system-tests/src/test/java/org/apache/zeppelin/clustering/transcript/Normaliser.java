@@ -83,6 +83,7 @@ final class Normaliser {
     if (ResultMessages.hasAdded(object)) {
       sorted.put("msg", ResultMessages.output(object));
     }
+    sorted.keySet().removeAll(Rules.unequalFields(object));
     if (Rules.isCancelled(object)) {
       sorted.put("status", new JsonPrimitive(Rules.CANCELLED));
     }
@@ -99,7 +100,8 @@ final class Normaliser {
     // A plain Zeppelin has no automatic versions.
     for (JsonElement element : key.equals("revisionList") ? RevisionLists.named(array) : array) {
       if (!isLeftover(element)) {
-        elements.add(normalise(key, element));
+        boolean setting = key.equals("interpreterSettings");
+        elements.add(normalise(key, setting ? Rules.namesOfSetting(element) : element));
       }
     }
     if (Rules.isSet(key)) {

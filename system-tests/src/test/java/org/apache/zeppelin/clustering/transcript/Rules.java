@@ -74,6 +74,28 @@ final class Rules {
     return key.equals("progress");
   }
 
+  /**
+   * The fields of this object that are not compared: a plain Zeppelin leaves them out of a user's
+   * copy of a personalised note.
+   */
+  static Set<String> unequalFields(JsonObject object) {
+    JsonElement config = object.get("config");
+    boolean personalised =
+        object.has("paragraphs")
+            && config instanceof JsonObject
+            && "\"true\"".equals(String.valueOf(((JsonObject) config).get("personalizedMode")));
+    return personalised ? Set.of("noteForms", "noteParams", "defaultInterpreterGroup") : Set.of();
+  }
+
+  /** The cluster gives a browser only the names of an interpreter setting. */
+  static JsonObject namesOfSetting(JsonElement setting) {
+    JsonObject names = new JsonObject();
+    for (String field : Set.of("id", "name", "group")) {
+      names.add(field, setting.getAsJsonObject().get(field));
+    }
+    return names;
+  }
+
   /** True if the array with this name has a random order. */
   static boolean isSet(String key) {
     return SETS.contains(key);

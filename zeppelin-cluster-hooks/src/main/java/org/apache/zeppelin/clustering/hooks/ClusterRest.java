@@ -89,6 +89,15 @@ public interface ClusterRest {
    */
   Answer awaitResult();
 
+  /** True while the calling thread handles a call that sets the title or text of a paragraph. */
+  boolean updatesParagraph();
+
+  /**
+   * True if the answer of the calling thread must not have an interpreter setting. Zeppelin answers
+   * a restart with all passwords of the setting, and every user may restart an interpreter.
+   */
+  boolean hidesSetting();
+
   /** Returns the HTTP status to send for an answer with this status, whoever has created it. */
   int sentStatus(int status);
 

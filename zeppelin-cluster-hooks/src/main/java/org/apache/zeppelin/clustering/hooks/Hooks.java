@@ -163,7 +163,7 @@ public final class Hooks {
             .method("onMessage", "org.apache.zeppelin.socket.NotebookSocket", STRING)
             .advice("SocketHooks$Message"));
     hooks.add(
-        Hook.forPurpose("log whether Zeppelin has accepted a browser's message")
+        Hook.forPurpose("log the answer to a browser's message, and keep secrets out of it")
             .in("socket.NotebookServer")
             .method("serializeMessage", "org.apache.zeppelin.common.Message")
             .advice("SocketHooks$Answer"));
@@ -537,6 +537,11 @@ public final class Hooks {
             .method("checkpointOutput")
             .advice("NotebookHooks$Checkpoint"));
     hooks.add(
+        Hook.forPurpose("keep the text of a paragraph when a REST call sets only its title")
+            .in("notebook.Paragraph")
+            .method("setText", STRING)
+            .advice("NotebookHooks$Text"));
+    hooks.add(
         Hook.forPurpose("load a note whatever its paragraphs contain")
             .in("notebook.Paragraph")
             .method("parseText", new String[0])
@@ -585,7 +590,8 @@ public final class Hooks {
             .method(Hook.CONSTRUCTOR)
             .advice("NotebookHooks$JobStatus"));
     hooks.add(
-        Hook.forPurpose("show the run of a personalised note")
+        Hook.forPurpose(
+                "show the run, the forms and the default interpreter of a personalised note")
             .in("notebook.Note")
             .method("getUserNote", STRING)
             .advice("NotebookHooks$UserNote"));

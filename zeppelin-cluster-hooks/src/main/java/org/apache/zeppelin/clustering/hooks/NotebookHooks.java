@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentMap;
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
+import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.thrift.InterpreterCompletion;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -168,6 +169,19 @@ final class NotebookHooks {
     }
   }
 
+  /** Zeppelin erases the text if the body of an update has none (0.10.0 to 0.12.1). */
+  static final class Text {
+    @Advice.OnMethodEnter
+    static void enter(
+        @Advice.This Paragraph paragraph,
+        @Advice.Argument(value = 0, readOnly = false) String text) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (text == null && cluster != null && cluster.rest().updatesParagraph()) {
+        text = paragraph.getText();
+      }
+    }
+  }
+
   static final class Checkpoint {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
@@ -186,6 +200,9 @@ final class NotebookHooks {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null && (body instanceof Note || body instanceof Paragraph)) {
         body = cluster.runs().answer(body);
+      }
+      if (cluster != null && body instanceof InterpreterSetting && cluster.rest().hidesSetting()) {
+        body = null;
       }
       return cluster != null && body instanceof Note ? cluster.notes().json(null, answer) : null;
     }
@@ -353,12 +370,23 @@ final class NotebookHooks {
     }
   }
 
-  /** Zeppelin's copy of a personalised note for one user is never running. */
+  /**
+   * Zeppelin's copy of a personalised note for one user is never running. It also lacks what all
+   * users share besides the paragraphs, and so does an export from a page (0.10.0 to 0.12.1).
+   */
   static final class UserNote {
     @Advice.OnMethodExit
-    static void exit(@Advice.This Note note, @Advice.Return Note own) {
-      if (ClusterHooks.cluster() != null && note.isRunning()) {
-        own.getInfo().put("isRunning", true);
+    static void exit(
+        @Advice.This Note note,
+        @Advice.FieldValue("defaultInterpreterGroup") String interpreter,
+        @Advice.Return Note own) {
+      if (ClusterHooks.cluster() != null) {
+        own.setNoteForms(note.getNoteForms());
+        own.setNoteParams(note.getNoteParams());
+        own.setDefaultInterpreterGroup(interpreter);
+        if (note.isRunning()) {
+          own.getInfo().put("isRunning", true);
+        }
       }
     }
   }

@@ -98,12 +98,12 @@ public final class Permission {
     return new Permission(changed, known);
   }
 
-  /** True if further users can read the note, or if everybody can become its owner. */
+  /** True if further users can read the note or its next version, or can become its owners. */
   public boolean sharesMoreThan(Permission former) {
     List<String> before = VersionReaders.of(former.entry());
-    List<String> after = VersionReaders.of(entry());
     return disowns(former)
-        || (!before.isEmpty() && (after.isEmpty() || !before.containsAll(after)));
+        || (isOpenToAll() && !former.isOpenToAll())
+        || (!before.isEmpty() && !before.containsAll(VersionReaders.of(entry())));
   }
 
   /** True if everybody can read the note. Each right includes that to read. */

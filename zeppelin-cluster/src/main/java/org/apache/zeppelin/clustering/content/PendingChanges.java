@@ -2,9 +2,12 @@
 package org.apache.zeppelin.clustering.content;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 
 /**
@@ -22,6 +25,16 @@ public final class PendingChanges {
   private static final int MAX_EDITS = 16;
 
   private final List<Announcement> pending = new ArrayList<>();
+
+  /** Those that send texts, until their end or a version: a save can precede their change. */
+  private final List<Announcement> open = new ArrayList<>();
+
+  /** The authors of the saved changes that no version has. */
+  private final Set<Author> authors = new HashSet<>();
+
+  /** A person has started a run, whose result may be in no version. */
+  private boolean ranByHand;
+
   private long claim;
   private long changedNanos;
   private long keptNanos;
@@ -29,15 +42,15 @@ public final class PendingChanges {
   /** One announced change. */
   public static final class Announcement {
     private final VersionCause cause;
-    private final String user;
+    private final Author author;
 
-    public Announcement(VersionCause cause, String user) {
+    public Announcement(VersionCause cause, Author author) {
       this.cause = cause;
-      this.user = user;
+      this.author = author;
     }
 
     public String user() {
-      return user;
+      return author.user();
     }
 
     public boolean isEdit() {
@@ -46,18 +59,41 @@ public final class PendingChanges {
 
     /** See {@link VersionCause#describe}. */
     public StoredRevision version() {
-      return cause.describe(user);
+      return cause.describe(user());
     }
   }
 
   public synchronized void add(Announcement change) {
-    if (change.cause != VersionCause.EDIT || pending.size() < MAX_EDITS) {
+    if (change.cause != VersionCause.EDIT
+        || pending.size() < MAX_EDITS
+        || pending.stream().noneMatch(other -> other.author.equals(change.author))) {
       pending.add(change);
+      if (change.author.sendsTexts()) {
+        open.add(change);
+      }
     }
   }
 
   public synchronized void withdraw(Announcement change) {
     pending.remove(change);
+    open.remove(change);
+  }
+
+  /** True if a change by this author could replace work of others that is not saved yet. */
+  public synchronized boolean endangersUnsaved(Author author) {
+    return pending.stream().anyMatch(change -> author.endangers(change.author));
+  }
+
+  /** Returns a change that could replace saved texts of others, which no version has. */
+  public synchronized Optional<Announcement> overOthers() {
+    return open.stream()
+        .filter(change -> authors.stream().anyMatch(change.author::endangers))
+        .findFirst();
+  }
+
+  /** False if each result is from an unattended run, or in a version. */
+  public synchronized boolean mayHaveResultsByHand(long claimNow) {
+    return ranByHand || claimNow != claim;
   }
 
   /**
@@ -75,7 +111,12 @@ public final class PendingChanges {
     return changes.stream()
         .filter(change -> change.cause != VersionCause.EDIT)
         .findFirst()
-        .or(() -> anyEdit ? changes.stream().findFirst() : Optional.empty());
+        .or(() -> changes.stream().filter(change -> anyEdit || runsOverHand(change)).findFirst());
+  }
+
+  /** A run replaces the result after its request has ended. */
+  private boolean runsOverHand(Announcement change) {
+    return ranByHand && change.author.means() == Author.Means.RUN_BY_SCRIPT;
   }
 
   /**
@@ -90,6 +131,15 @@ public final class PendingChanges {
     if (kept) {
       claim = claimNow;
       keptNanos = nanos;
+      authors.clear();
+      // The run of a person who still works may not have ended.
+      ranByHand &= changes.stream().anyMatch(change -> change.author.isPerson());
     }
+    Stream.concat(changes.stream(), open.stream()).forEach(change -> authors.add(change.author));
+    if (kept) {
+      // A request that lasts must not cause a version at each key of a colleague.
+      open.clear();
+    }
+    ranByHand |= changes.stream().anyMatch(it -> it.author.means() == Author.Means.RUN_BY_PAGE);
   }
 }

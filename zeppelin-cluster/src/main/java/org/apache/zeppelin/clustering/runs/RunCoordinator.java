@@ -179,7 +179,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
             metadata
                 .local()
                 .value(Schema.PERMISSIONS, noteId)
-                .map(VersionReaders::of)
+                .map(permissions -> VersionReaders.of(permissions, user))
                 .orElse(List.of()))
         .dueMillis(now)
         .startMillis(now)

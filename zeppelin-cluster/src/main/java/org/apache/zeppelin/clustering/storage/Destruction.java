@@ -21,12 +21,18 @@ import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.content.VersionCause;
 
 /**
- * Finds out whether a save destroys much, by comparing the two texts of the note. So it does not
+ * Finds out whether a save destroys work, by comparing the two texts of the note. So it does not
  * matter which request has made the change. Pure functions.
  */
 final class Destruction {
   /** About five lines of code. */
   static final int MUCH = 400;
+
+  /** The parts of a note whose loss counts at any size. */
+  enum Guarded {
+    TEXTS,
+    RESULTS
+  }
 
   private Destruction() {}
 
@@ -39,10 +45,12 @@ final class Destruction {
   static Optional<VersionCause> of(
       byte[] previous,
       byte[] next,
+      Set<Guarded> guarded,
       BooleanSupplier resultsCount,
       Predicate<Set<List<String>>> areKept) {
-    // Spares an ordinary edit the parser.
-    if (Patch.keepsAllBut(MUCH, previous, next)) {
+    boolean small = Patch.keepsAllBut(MUCH, previous, next);
+    if (small && guarded.isEmpty()) {
+      // Spares an ordinary edit the parser.
       return Optional.empty();
     }
     try {
@@ -51,10 +59,11 @@ final class Destruction {
           texts(previous).entrySet().stream()
               .mapToLong(each -> replaced(each.getValue(), texts.getOrDefault(each.getKey(), "")))
               .sum();
-      if (lost >= MUCH) {
+      if (guarded.contains(Guarded.TEXTS) ? lost > 0 : !small && lost >= MUCH) {
         return Optional.of(VersionCause.REPLACE_TEXT);
       }
-      return resultsCount.getAsBoolean()
+      return (!small || guarded.contains(Guarded.RESULTS))
+              && resultsCount.getAsBoolean()
               && !areKept.test(Sets.difference(ResultMarks.of(previous), ResultMarks.of(next)))
           ? Optional.of(VersionCause.REPLACE_RESULTS)
           : Optional.empty();

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import com.google.common.base.Strings;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.apache.zeppelin.clustering.content.Author;
 import org.apache.zeppelin.clustering.content.PendingChanges;
 import org.apache.zeppelin.clustering.content.PendingChanges.Announcement;
 import org.apache.zeppelin.clustering.content.Pointers;
@@ -45,6 +48,7 @@ import org.apache.zeppelin.clustering.notes.wire.VersionKind;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.apache.zeppelin.clustering.segments.TextReader;
+import org.apache.zeppelin.clustering.storage.Destruction.Guarded;
 import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,17 +117,31 @@ public final class NoteVersions {
   /**
    * Call this on the owner before a user's change reaches the note in memory. Does not block.
    *
-   * @param user empty if unknown
    * @return withdraws the change; run it when the change is saved, or will not be
    */
-  public Runnable announce(String noteId, VersionCause cause, String user) {
+  public Runnable announce(String noteId, VersionCause cause, Author author) {
     if (!retention.keepsChanges()) {
       return () -> {};
     }
     PendingChanges changes = pendingOf(noteId);
-    Announcement change = new Announcement(cause, user);
+    Announcement change = new Announcement(cause, author);
     changes.add(change);
     return () -> changes.withdraw(change);
+  }
+
+  /**
+   * The same for a change that no page makes, such as an import.
+   *
+   * @param user empty if unknown
+   */
+  public Runnable announce(String noteId, VersionCause cause, String user) {
+    return announce(noteId, cause, new Author(user, Author.Means.SCRIPT));
+  }
+
+  /** True if the note must be saved before this author's change, so that a version lacks no key. */
+  public boolean endangersUnsaved(String noteId, Author author) {
+    PendingChanges changes = pending.get(noteId);
+    return changes != null && changes.endangersUnsaved(author);
   }
 
   private PendingChanges pendingOf(String noteId) {
@@ -162,7 +180,7 @@ public final class NoteVersions {
           Optional<StoredRevision> version =
               due.filter(change -> !change.isEdit())
                   .map(Announcement::version)
-                  .or(() -> beforeDestruction(noteId, announced, previous, text))
+                  .or(() -> beforeDestruction(noteId, claim, announced, previous, text))
                   .or(() -> due.map(Announcement::version))
                   .filter(any -> !Arrays.equals(previous, text));
           kept.set(version.isPresent());
@@ -181,13 +199,30 @@ public final class NoteVersions {
   }
 
   private Optional<StoredRevision> beforeDestruction(
-      String noteId, List<Announcement> announced, byte[] previous, byte[] text) {
+      String noteId, long claim, List<Announcement> announced, byte[] previous, byte[] text) {
     if (!retention.keepsChanges()) {
       return Optional.empty();
     }
-    String user = announced.isEmpty() ? "" : Iterables.getLast(announced).user();
+    PendingChanges changes = pendingOf(noteId);
+    Optional<Announcement> overOthers = changes.overOthers();
+    Set<Guarded> guarded = EnumSet.noneOf(Guarded.class);
+    if (overOthers.isPresent()) {
+      guarded.add(Guarded.TEXTS);
+    }
+    if (changes.mayHaveResultsByHand(claim) && losesResultsUnseen(noteId)) {
+      guarded.add(Guarded.RESULTS);
+    }
+    String user =
+        overOthers
+            .or(() -> Optional.ofNullable(Iterables.getLast(announced, null)))
+            .map(Announcement::user)
+            .orElse("");
     return Destruction.of(
-            previous, text, () -> losesResultsUnseen(noteId), lost -> areKept(noteId, () -> lost))
+            previous,
+            text,
+            guarded,
+            () -> losesResultsUnseen(noteId),
+            lost -> areKept(noteId, () -> lost))
         .map(cause -> cause.describe(user));
   }
 
@@ -478,7 +513,8 @@ public final class NoteVersions {
               : Pointers.withText(name.get(), present).setPatch(pointer.bufferForPatch());
       List<String> earlier = added.isSetReaders() ? added.getReaders() : List.of();
       Optional<List<String>> readers =
-          readers(noteId).flatMap(names -> VersionReaders.common(names, earlier));
+          readers(noteId, Strings.nullToEmpty(added.getUser()))
+              .flatMap(names -> VersionReaders.common(names, earlier));
       versions.add(added.setReaders(readers.orElse(null)).setTimeMillis(now));
     }
     // At the time 0, no version is old.
@@ -494,13 +530,13 @@ public final class NoteVersions {
     return metadata.local().format().recordsVersionReaders();
   }
 
-  /** Those who can read the note now, or could at its removal. */
-  private Optional<List<String>> readers(String noteId) {
+  /** By the present permissions of the note, or those at its removal. */
+  private Optional<List<String>> readers(String noteId, String user) {
     MetadataView view = metadata.local();
     return view.value(Schema.PERMISSIONS, noteId)
         .or(() -> view.value(Schema.REMOVED_NOTES, noteId).map(RemovedEntry::getPermission))
         .filter(any -> keepsReaders())
-        .map(VersionReaders::of);
+        .map(permissions -> VersionReaders.of(permissions, user));
   }
 
   /** Applies a change of {@link VersionReaders} to all versions of the note. */

@@ -118,6 +118,20 @@ public final class NoteRequests {
     return sets ? inBody(body, "cron") : Optional.empty();
   }
 
+  /** Returns whether the call restarts an interpreter, with or without a note. */
+  public static boolean restarts(String path) {
+    return restart(parts(path));
+  }
+
+  /** Returns whether the call sets the title or the text of a paragraph. */
+  public static boolean updatesParagraph(String method, String path) {
+    String[] parts = parts(path);
+    return method.equals("PUT")
+        && parts.length == 4
+        && parts[0].equals(NOTEBOOK)
+        && parts[2].equals("paragraph");
+  }
+
   /** Returns whether the call exports a note. */
   public static boolean exports(String method, String path) {
     String[] parts = parts(path);

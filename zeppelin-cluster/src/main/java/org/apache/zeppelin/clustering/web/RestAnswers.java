@@ -184,6 +184,11 @@ public final class RestAnswers {
     routes.add(new Route(method, path, access, handler));
   }
 
+  /** See {@link Rights#administers}. */
+  public boolean administers(Asker asker) {
+    return rights.administers(asker);
+  }
+
   List<Route> routes() {
     return List.copyOf(routes);
   }

@@ -7,7 +7,6 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.content.VersionReaders;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
 import org.apache.zeppelin.clustering.runs.Repetition;
@@ -38,7 +38,8 @@ import org.apache.zeppelin.clustering.runs.report.RunJson;
 public final class RunRequests {
 
   private static final String TRASH = "/~Trash/";
-  private static final String EARLIER = "The error is from a time when you could not read the note";
+  private static final String EARLIER =
+      "The error is only for the users whom the note's permissions named at the start of the run";
   private static final int OUTCOMES = 10;
 
   private static final Map<String, Predicate<Note>> KINDS =
@@ -64,12 +65,14 @@ public final class RunRequests {
   private final Supplier<Runs> runs;
   private final Permitted permitted;
   private final Predicate<Set<String>> ownsAll;
+  private final Function<String, List<String>> owners;
   private final Function<String, Optional<String>> paths;
   private final Function<String, Optional<String>> ids;
 
   /**
    * @param runs waits until this server has joined the cluster
    * @param ownsAll whether a user with this name and these roles owns every note
+   * @param owners returns the users and roles that own a note; must not block
    * @param paths returns the path of a note; must not block
    * @param ids finds the id of a note by its path
    */
@@ -77,11 +80,13 @@ public final class RunRequests {
       Supplier<Runs> runs,
       Permitted permitted,
       Predicate<Set<String>> ownsAll,
+      Function<String, List<String>> owners,
       Function<String, Optional<String>> paths,
       Function<String, Optional<String>> ids) {
     this.runs = runs;
     this.permitted = permitted;
     this.ownsAll = ownsAll;
+    this.owners = owners;
     this.paths = paths;
     this.ids = ids;
   }
@@ -330,11 +335,9 @@ public final class RunRequests {
     }
 
     private Run visible(Run run) {
-      boolean couldRead =
-          run.readers().isEmpty()
-              || !Collections.disjoint(run.readers(), names)
-              || ownsAll.test(names);
-      return couldRead ? run : run.withoutTexts(EARLIER);
+      boolean whole =
+          VersionReaders.sees(run, owners.apply(run.noteId()), names) || ownsAll.test(names);
+      return whole ? run : run.withoutTexts(EARLIER);
     }
 
     private <T> JsonArray array(List<T> items, Function<T, JsonElement> json) {

@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.web.Timeline;
+import org.apache.zeppelin.clustering.zeppelin.browsers.PublicSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -212,6 +213,7 @@ public final class ClusterModule implements Cluster {
 
   @Override
   public void answers(Message message) {
+    PublicSettings.reduce(message);
     gateways.audit.messages().answered(String.valueOf(message.op));
     joined.present().ifPresent(member -> member.messages().answers(message));
   }

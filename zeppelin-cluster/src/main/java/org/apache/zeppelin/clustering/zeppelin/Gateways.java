@@ -220,6 +220,7 @@ final class Gateways implements AutoCloseable {
                     () -> joined.await().runs(),
                     rights::allowed,
                     ownsAll,
+                    versions::owners,
                     this::path,
                     path -> joined.await().notes().list.noteAt(path)),
                 new TokenRequests(() -> logins().tokens(), audit::tokenCreated),

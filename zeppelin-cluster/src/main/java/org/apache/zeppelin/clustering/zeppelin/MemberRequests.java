@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.content.Author;
 import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobList;
@@ -110,7 +111,12 @@ final class MemberRequests implements RequestContexts.Server {
   }
 
   @Override
-  public Runnable announce(String noteId, VersionCause cause, String user) {
-    return services.storage().history().announce(noteId, cause, user);
+  public Runnable announce(String noteId, VersionCause cause, Author author) {
+    return services.storage().history().announce(noteId, cause, author);
+  }
+
+  @Override
+  public boolean endangersUnsaved(String noteId, Author author) {
+    return services.storage().history().endangersUnsaved(noteId, author);
   }
 }

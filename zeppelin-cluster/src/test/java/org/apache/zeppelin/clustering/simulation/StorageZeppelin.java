@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.content.Author;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.jobs.Code;
@@ -291,7 +292,12 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
   }
 
   @Override
-  public Runnable announce(String noteId, VersionCause cause, String user) {
-    return server.storage.history().announce(noteId, cause, user);
+  public Runnable announce(String noteId, VersionCause cause, Author author) {
+    return server.storage.history().announce(noteId, cause, author);
+  }
+
+  @Override
+  public boolean endangersUnsaved(String noteId, Author author) {
+    return server.storage.history().endangersUnsaved(noteId, author);
   }
 }

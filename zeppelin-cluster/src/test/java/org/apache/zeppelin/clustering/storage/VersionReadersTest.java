@@ -96,18 +96,26 @@ public class VersionReadersTest {
   }
 
   @Test
-  public void aVersionIsForThoseWhoHadAnyRightAlsoAfterAPurgeAndARestore() throws IOException {
+  public void aVersionIsForThoseWhoWereNamedAlsoAfterAPurgeAndARestore() throws IOException {
     create(Format.UNDERSTOOD);
     Random random = new Random(1);
     List<List<String>> expected = new ArrayList<>();
     for (int i = 0; i < 15; i++) {
       List<List<String>> sets = List.of(some(random), some(random), some(random), some(random));
       keepVersionFor(new PermissionEntry(sets.get(0), sets.get(1), sets.get(2), sets.get(3)));
+      // Ann's change causes the version.
+      boolean open = sets.stream().anyMatch(List::isEmpty);
       expected.add(
           USERS.stream()
-              .filter(user -> sets.stream().anyMatch(set -> set.isEmpty() || set.contains(user)))
+              .filter(
+                  user ->
+                      sets.get(0).isEmpty()
+                          || (open && user.equals("ann"))
+                          || sets.stream().anyMatch(set -> set.contains(user)))
               .collect(Collectors.toList()));
     }
+    keepVersionFor(new PermissionEntry(ANN, ANN, ANN, ANN));
+    expected.add(ANN);
     assertEquals(expected, seers());
 
     note.versions.purge(ID, note.claim(), Optional.of(note.versions.list(ID).get(0).getId()));
@@ -136,11 +144,35 @@ public class VersionReadersTest {
     create(Format.UNDERSTOOD);
     keepVersionFor(new PermissionEntry(ANN, ANN, ANN, ANN));
     keepVersionFor(new PermissionEntry(ANN, List.of(), ANN, ANN));
-    assertEquals(List.of(List.of("ann", "bob"), USERS), seers("bob"));
+    List<List<String>> both = List.of(List.of("ann", "bob"), List.of("ann", "bob"));
+    assertEquals(both, seers("bob"));
 
     changeReaders(version -> VersionReaders.seal(version, Set.of("bob")));
     changeReaders(version -> VersionReaders.seal(version, Set.of("eve")));
-    assertEquals(List.of(List.of("ann", "bob"), USERS), seers("eve"));
+    assertEquals(both, seers("eve"));
+  }
+
+  @Test
+  public void thePastOfAPublicNoteIsForItsOwnersItsNamedUsersAndTheAuthorOfTheChange()
+      throws IOException {
+    create(Format.UNDERSTOOD);
+    keepVersionFor(new PermissionEntry(List.of("kim"), List.of(), List.of(), List.of()));
+    keepVersionFor(new PermissionEntry(List.of("kim"), List.of(), List.of(), List.of("bob")));
+    assertEquals(List.of(List.of("ann", "kim"), List.of("ann", "bob", "kim")), seers("kim"));
+  }
+
+  /** Release 0.6.0 has stored such versions also for notes with owners. */
+  @Test
+  public void aVersionForEverybodyIsThatOnlyWhileTheNoteHasNoOwners() throws IOException {
+    create(Format.UNDERSTOOD);
+    keepVersionFor(new PermissionEntry(List.of(), List.of(), List.of(), List.of()));
+    assertEquals(List.of(USERS), seers());
+    assertEquals(List.of(List.of("ann", "kim")), seers("kim"));
+
+    changeReaders(version -> VersionReaders.rename(version, "ann", Optional.of("bob")));
+    assertEquals(List.of(USERS), seers());
+    changeReaders(version -> VersionReaders.seal(version, Set.of("kim")));
+    assertEquals(List.of(List.of("bob", "kim")), seers());
   }
 
   @Test

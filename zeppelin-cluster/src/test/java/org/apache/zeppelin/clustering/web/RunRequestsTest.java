@@ -50,6 +50,7 @@ public class RunRequestsTest {
               () -> runs,
               this::permitted,
               names -> names.contains("boss"),
+              id -> id.equals("Rowned") ? List.of("ann") : List.of(),
               id -> Optional.ofNullable(paths.get(id)),
               path -> paths.keySet().stream().filter(id -> paths.get(id).equals(path)).findFirst()),
           null,
@@ -142,6 +143,15 @@ public class RunRequestsTest {
         assertEquals(answer, !user.equals("carol"), answer.contains("hunter2"));
         assertEquals(answer, !user.equals("carol"), answer.contains("Miller"));
       }
+    }
+  }
+
+  @Test
+  public void aRunFromAPublicTimeIsForTheOwnersAndItsUser() {
+    runs.end(runs.next(note("Rowned")).user("bob").outcome(FAILED).error("wrong hunter2"));
+    for (String user : List.of("ann", "bob", "boss", "carol")) {
+      String answer = expect(200, user, "GET runs/Rowned");
+      assertEquals(answer, !user.equals("carol"), answer.contains("hunter2"));
     }
   }
 

@@ -212,8 +212,8 @@ public final class Run implements Cloneable {
   }
 
   /**
-   * The users and roles that could read the note when the run was requested; empty if everybody
-   * could. Later readers get the run {@link #withoutTexts}.
+   * The users and roles that may see the texts of the run, as of its request; empty if the note had
+   * no owners, or was public in release 0.6.0. Others get the run {@link #withoutTexts}.
    */
   public List<String> readers() {
     return readers;

@@ -43,7 +43,7 @@ public final class RefusalException extends IOException {
   public static RefusalException versionGone() {
     return new RefusalException(
         "This version of the note is gone: it has expired, an owner has purged it, or it is from a"
-            + " time when you could not read the note",
+            + " time when the note's permissions did not name you",
         Reason.GONE);
   }
 

@@ -154,7 +154,10 @@ public final class RequestContext {
   public void admit(Requester admitted) throws IOException {
     all.notes.retryLoad(admitted.noteId());
     // The version before a loss must have the last typed keys.
-    boolean destroys = admitted.cause().filter(cause -> cause != VersionCause.EDIT).isPresent();
+    boolean destroys =
+        admitted.cause().isPresent()
+            && (admitted.cause().get() != VersionCause.EDIT
+                || all.server.endangersUnsaved(admitted.noteId(), admitted.author()));
     if (destroys || admitted.change() == Change.REVISION || admitted.change() == Change.RESTORE) {
       all.saver.flush(admitted.noteId());
     }
@@ -169,7 +172,7 @@ public final class RequestContext {
     announced =
         admitted
             .cause()
-            .map(cause -> all.server.announce(admitted.noteId(), cause, admitted.user()));
+            .map(cause -> all.server.announce(admitted.noteId(), cause, admitted.author()));
     handling = true;
   }
 

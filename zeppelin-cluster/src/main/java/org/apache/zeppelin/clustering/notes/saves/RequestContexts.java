@@ -5,6 +5,7 @@ import com.google.common.collect.MapMaker;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.content.Author;
 import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -33,7 +34,10 @@ public final class RequestContexts {
     boolean hasSession();
 
     /** Lets the storage keep a version before a change. Returns what withdraws the change. */
-    Runnable announce(String noteId, VersionCause cause, String user);
+    Runnable announce(String noteId, VersionCause cause, Author author);
+
+    /** True if a change by this author could replace work of others that is not saved yet. */
+    boolean endangersUnsaved(String noteId, Author author);
 
     /** Called before a request that can change code. Returns what must be run after that. */
     Runnable edits(Requester editor) throws IOException;

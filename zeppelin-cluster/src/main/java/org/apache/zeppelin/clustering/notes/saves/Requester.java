@@ -5,6 +5,8 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.content.Author;
+import org.apache.zeppelin.clustering.content.Author.Means;
 import org.apache.zeppelin.clustering.content.VersionCause;
 
 /** The login that has sent a request about a note. */
@@ -59,6 +61,14 @@ public final class Requester {
 
   public String user() {
     return user;
+  }
+
+  Author author() {
+    if (change == Change.RUN || change == Change.RESULTS) {
+      return new Author(user, fromPage ? Means.RUN_BY_PAGE : Means.RUN_BY_SCRIPT);
+    }
+    return new Author(
+        user, change == Change.TYPING ? Means.KEYS : fromPage ? Means.PAGE : Means.SCRIPT);
   }
 
   /** The user's name and {@link #roles}. */

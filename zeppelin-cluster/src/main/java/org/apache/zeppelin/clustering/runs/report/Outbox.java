@@ -159,9 +159,7 @@ public final class Outbox implements AutoCloseable {
 
   private String body(MetadataView view, Run run) {
     boolean isPublic =
-        view.value(Schema.PERMISSIONS, run.noteId())
-            .filter(permissions -> VersionReaders.of(permissions).isEmpty())
-            .isPresent();
+        view.value(Schema.PERMISSIONS, run.noteId()).filter(VersionReaders::isPublic).isPresent();
     return webhook.body(run, view.notes().path(run.noteId()), isPublic);
   }
 

@@ -38,16 +38,20 @@ public final class VisibleVersions {
   public Function<Set<String>, List<StoredRevision>> of(String noteId) throws IOException {
     List<StoredRevision> all = storage.history().list(noteId);
     // That read has brought this server's replica up to date.
-    List<String> owners =
-        metadata
-            .local()
-            .value(Schema.PERMISSIONS, noteId)
-            .map(PermissionEntry::getOwners)
-            .orElse(List.of());
+    List<String> owners = owners(noteId);
     return names ->
         all.stream()
             .filter(each -> ownsAll.test(names) || VersionReaders.sees(each, owners, names))
             .collect(Collectors.toList());
+  }
+
+  /** The users and roles that own the note in this server's replica. Does not block. */
+  public List<String> owners(String noteId) {
+    return metadata
+        .local()
+        .value(Schema.PERMISSIONS, noteId)
+        .map(PermissionEntry::getOwners)
+        .orElse(List.of());
   }
 
   /**

@@ -79,6 +79,12 @@ public final class RestGateway implements ClusterRest {
   /** Ends the calling thread's read of a note that has no owner. */
   private final ThreadLocal<Runnable> unownedRead = new ThreadLocal<>();
 
+  /** The call that this server's Zeppelin handles on the calling thread, if it can name a note. */
+  private final ThreadLocal<Call> local = new ThreadLocal<>();
+
+  /** Who has sent that call. */
+  private final ThreadLocal<Asker> localAsker = new ThreadLocal<>();
+
   private volatile Dispatcher dispatcher;
 
   /** Changes the name of a user in a note that this server owns. */
@@ -240,6 +246,8 @@ public final class RestGateway implements ClusterRest {
   @Override
   public void handled() {
     current.remove();
+    local.remove();
+    localAsker.remove();
     endUnownedRead();
     contexts.get().ifPresent(RequestContexts::end);
     handled.run();
@@ -301,7 +309,23 @@ public final class RestGateway implements ClusterRest {
   }
 
   @Override
+  public boolean updatesParagraph() {
+    Call call = local.get();
+    return call != null && NoteRequests.updatesParagraph(call.method(), call.path());
+  }
+
+  @Override
+  public boolean hidesSetting() {
+    Call call = local.get();
+    return call != null
+        && NoteRequests.restarts(call.path())
+        && !answers.administers(localAsker.get());
+  }
+
+  @Override
   public Answer refusal(Call call, Asker asker) {
+    local.set(call);
+    localAsker.set(asker);
     return loadingAsNeeded(call, () -> admit(call, asker));
   }
 

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.apache.zeppelin.clustering.content.Author;
 import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.heap.Streamed;
@@ -481,7 +482,7 @@ public class RequestContextTest {
 
   @Test
   public void aLossIsAnnouncedAfterTheTypedTextIsSavedAndUntilItIsSavedItself() throws IOException {
-    when(server.announce(NOTE, VersionCause.DELETE_PARAGRAPH, "ann"))
+    when(server.announce(NOTE, VersionCause.DELETE_PARAGRAPH, new Author("ann", Author.Means.PAGE)))
         .thenAnswer(
             call -> {
               stored.add("announced");
