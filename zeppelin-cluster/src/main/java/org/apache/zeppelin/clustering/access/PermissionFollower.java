@@ -116,8 +116,7 @@ public final class PermissionFollower implements AutoCloseable {
   private boolean isShownWithPath(String noteId) {
     MetadataView view = metadata.local();
     long permitted = view.version(Schema.PERMISSIONS, noteId);
-    return view.row(Schema.DRAFTS, noteId).isPresent()
-        || (permitted > 0 && view.version(Schema.PATHS, noteId) >= permitted);
+    return permitted > 0 && view.version(Schema.PATHS, noteId) >= permitted;
   }
 
   private void saveOwnFile() throws IOException {

@@ -20,7 +20,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -177,27 +176,6 @@ public final class Permissions {
       all.held = false;
       endListing();
     }
-  }
-
-  /**
-   * Returns the commands that set the permissions of a new note. Commit them together with its
-   * claim.
-   */
-  public List<Command> ofNew(String session, String noteId, Permission permission) {
-    return AccessCommands.permission(session, noteId, Optional.empty(), permission);
-  }
-
-  /**
-   * As {@link #ofNew}, for a note that can still have permissions from an unfinished import. These
-   * are replaced, unless they are the planned ones: see {@link FirstPermissions#afterCrash}.
-   *
-   * @param first the planned ones, with the names as this cluster spells them
-   */
-  public List<Command> ofReturning(
-      String session, String noteId, Permission planned, Permission first) {
-    Optional<Row<PermissionEntry>> left = metadata.local().row(Schema.PERMISSIONS, noteId);
-    boolean same = left.filter(row -> read(row).equals(planned)).isPresent();
-    return AccessCommands.permission(session, noteId, left, same ? planned : first);
   }
 
   /**

@@ -182,7 +182,7 @@ public final class Schema {
           .endsWithSession()
           .endsWithNote()
           .backup(DROPPED)
-          .writtenBy("metadata.state")
+          .writtenBy("metadata.state", "notes")
           .about("the path of a new note before its first save");
 
   public static final Table<ParagraphUsersEntry> PARAGRAPH_USERS =

@@ -134,10 +134,12 @@ public final class NoteReleaser {
     }
   }
 
-  /** Releases a new note that could not be added. Its claim may be committed later. */
+  /** Releases a note that could not be added, and its draft. Both may be committed later. */
   public void releaseNew(String noteId) {
     release(noteId);
-    retryingWriter.commit("release " + noteId, List.of(Schema.NOTE_CLAIMS.remove(noteId)));
+    retryingWriter.commit(
+        "release " + noteId,
+        List.of(Schema.NOTE_CLAIMS.remove(noteId), Schema.DRAFTS.remove(noteId)));
   }
 
   /** Deletes the entries of a claim on several notes. Does not block. */

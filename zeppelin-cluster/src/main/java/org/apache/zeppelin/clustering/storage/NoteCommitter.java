@@ -34,6 +34,8 @@ import org.apache.zeppelin.clustering.segments.StoredText;
  */
 final class NoteCommitter {
 
+  static final String NOT_OWNER = "another server has opened the note, or the note was removed";
+
   /** The replicas change rarely, and the segment is sent again after each change. */
   private static final int MAX_SENT = 10;
 
@@ -207,7 +209,7 @@ final class NoteCommitter {
    */
   static boolean isSaved(NoteSave.Step result) throws IOException {
     if (result == NoteSave.Step.NOT_OWNER) {
-      throw new IOException("another server has opened the note, or the note was removed");
+      throw new IOException(NOT_OWNER);
     }
     return result == NoteSave.Step.SAVED;
   }

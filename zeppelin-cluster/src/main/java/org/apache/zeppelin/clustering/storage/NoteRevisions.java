@@ -127,7 +127,7 @@ final class NoteRevisions {
         Optional<StoredRevision> present =
             revisions.stream().filter(each -> each.getId().equals(name.getId())).findAny();
         if (present.isPresent()) {
-          // A removed note that comes from a backup has its revisions already.
+          // An earlier attempt has added it.
           return present;
         }
         if (last.hasPatch()) {

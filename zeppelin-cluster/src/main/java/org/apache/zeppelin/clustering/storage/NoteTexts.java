@@ -13,8 +13,6 @@ import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Retention;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
-import org.apache.zeppelin.clustering.heap.NoRoomException;
-import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -84,28 +82,20 @@ final class NoteTexts {
    * Returns when the text is the committed content of the note.
    *
    * @param claim log index of this server's claim on the note
-   * @param given commands for the same request
    * @param mayPatch false if a small change needs a segment too
    * @throws IOException if it is not certain that the text was saved; the message is a clause
    */
-  void save(
-      String noteId,
-      long claim,
-      List<Command> given,
-      byte[] text,
-      boolean mayPatch,
-      ListUpdate lists)
+  void save(String noteId, long claim, byte[] text, boolean mayPatch, ListUpdate lists)
       throws IOException {
-    boolean listed = metadata.local().has(Schema.PATHS, noteId);
-    if (!listed && recent.get(noteId).filter(former -> former.version() < claim).isPresent()) {
-      // A removed note is added again. The segments of its former text may have been deleted.
-      recent.remove(noteId);
-    }
+
     boolean latest = false;
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       try {
-        List<Command> with = new ArrayList<>(given);
+        List<Command> with = new ArrayList<>();
         CommittedNote stored = replaced(noteId, latest);
+        if (stored == CommittedNote.NONE) {
+          throw new IOException(NoteCommitter.NOT_OWNER);
+        }
         CommittedNote last = stored.with(lists.apply(stored, with));
         Optional<ContentEntry> small =
             mayPatch && Math.max(text.length, last.text().bytes().length) <= MAX_PATCHED_BYTES
@@ -131,46 +121,6 @@ final class NoteTexts {
       }
     }
     throw new IOException("other saves of the note came first");
-  }
-
-  /** As {@link #save}, for a text of any length. */
-  void saveImported(String noteId, long claim, List<Command> with, Streamed text, ListUpdate lists)
-      throws IOException {
-    HeapRoom.Load<Void> whole =
-        () -> {
-          save(noteId, claim, with, text.whole(), false, lists);
-          return null;
-        };
-    try {
-      if (text.isInMemory()) {
-        whole.run();
-      } else {
-        // This shares chunks with the last text, which is read too.
-        HeapRoom.OWN.withoutWaiting(() -> HeapRoom.OWN.load(2 * text.length(), whole));
-      }
-    } catch (TooLargeException | NoRoomException | OutOfMemoryError e) {
-      saveInParts(noteId, claim, new ArrayList<>(with), text, lists);
-      // A revision of this text needs its pointer, and a follower applies its own save later.
-      awaitSaves();
-    }
-  }
-
-  private void saveInParts(
-      String noteId, long claim, List<Command> with, Streamed text, ListUpdate lists)
-      throws IOException {
-    try {
-      CommittedNote last = pointer(noteId, true);
-      ContentEntry former = lists.apply(last, with);
-      SegmentRef newest = new TextChain(committer, noteId, claim, with).addInParts(text).get(0);
-      CommittedNote next =
-          new CommittedNote(
-              last.version(), Pointers.withLists(Pointers.to(newest), former), StoredText.NONE);
-      if (!NoteCommitter.isSaved(committer.patch(noteId, claim, next, with))) {
-        throw new IOException("another save of the note came first");
-      }
-    } catch (MetadataException e) {
-      throw new IOException(e.getMessage(), e);
-    }
   }
 
   /** Like {@link #last}, but reads no text. The result has it only if it is in memory. */

@@ -41,7 +41,6 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.VersionKind;
@@ -49,7 +48,6 @@ import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.apache.zeppelin.clustering.segments.TextReader;
 import org.apache.zeppelin.clustering.storage.Destruction.Guarded;
-import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -157,8 +155,7 @@ public final class NoteVersions {
    * As {@link NoteTexts#save}, with a version of the previous text if one is due. The caller
    * excludes other saves.
    */
-  void save(String noteId, long claim, List<Command> commands, byte[] text, boolean mayPatch)
-      throws IOException {
+  void save(String noteId, long claim, byte[] text, boolean mayPatch) throws IOException {
     PendingChanges changes = pendingOf(noteId);
     List<Announcement> announced = changes.all();
     Optional<Announcement> due = changes.due(announced, claim, nanoTicker.getAsLong());
@@ -167,14 +164,13 @@ public final class NoteVersions {
     texts.save(
         noteId,
         claim,
-        commands,
         text,
         mayPatch,
         (last, with) -> {
           if (last.text() == StoredText.NONE) {
-            // The note is new, or its previous text cannot be read.
+            // The previous text cannot be read.
             kept.set(true);
-            return inherit(noteId, claim).apply(last, with);
+            return last.pointer();
           }
           byte[] previous = last.bytes();
           Optional<StoredRevision> version =
@@ -236,33 +232,18 @@ public final class NoteVersions {
             .isEmpty();
   }
 
-  /**
-   * The first save of a note that was removed takes over its history and its permissions, wherever
-   * the text comes from.
-   */
-  NoteTexts.ListUpdate inherit(String noteId, long claim) {
-    return (last, with) -> {
-      Optional<Row<RemovedEntry>> removed = metadata.local().row(Schema.REMOVED_NOTES, noteId);
-      if (last.pointer() != null || removed.isEmpty()) {
-        return last.pointer();
-      }
-      with.add(Schema.REMOVED_NOTES.remove(noteId, removed.get().version()));
-      PermissionEntry rights = removed.get().value().getPermission();
-      if (!with.contains(Schema.PERMISSIONS.put(noteId, rights))
-          && !metadata.local().value(Schema.PERMISSIONS, noteId).equals(Optional.of(rights))) {
-        // Other users would get the history. Names in lower case are other users, too.
-        with.add(Schema.PERMISSIONS.put(noteId, rights));
-      }
-      return historyOf(noteId, claim, removed.get().value().getContent(), with);
-    };
+  /** Call this after the first save of an open note. Its next edit needs no version. */
+  void created(String noteId, long claim) {
+    PendingChanges changes = pendingOf(noteId);
+    changes.saved(changes.all(), true, claim, nanoTicker.getAsLong());
   }
 
   /**
    * Returns a pointer with the history and the last text of a removed note, without what is lost:
    * that can be why the note was removed. Null if nothing is left.
    */
-  private ContentEntry historyOf(
-      String noteId, long claim, ContentEntry removed, List<Command> with) throws IOException {
+  ContentEntry ofRemoved(String noteId, long claim, ContentEntry removed, List<Command> with)
+      throws IOException {
     TextReader reader = texts.reader(noteId);
     StoredRevision name = VersionCause.REMOVE.describe("");
     WholeTexts stored = new WholeTexts(metadata, reader);
@@ -632,36 +613,6 @@ public final class NoteVersions {
         listener.accept(noteId);
       }
       return found;
-    }
-  }
-
-  /**
-   * Gives a note the versions that a backup has of it, unless it has some. The caller saves the
-   * note afterwards.
-   *
-   * @param ofNote is stored with them. The text of a version must never stand in for it, because it
-   *     can have fewer readers
-   */
-  public void importFrom(
-      HistoryBackup backup, String noteId, long claim, HeapRoom.Load<Streamed> ofNote)
-      throws IOException {
-    List<StoredRevision> versions = backup.versions(noteId);
-    if (versions.isEmpty()) {
-      return;
-    }
-    TextReader reader = backup.reader(noteId);
-    synchronized (writes.of(noteId)) {
-      Streamed text = ofNote.run();
-      texts.saveImported(noteId, claim, List.of(), text, inherit(noteId, claim));
-      texts.update(
-          noteId,
-          claim,
-          (last, with) ->
-              last.pointer().isSetHistory()
-                  ? last.pointer()
-                  : new TextChain(committer, noteId, claim, with)
-                      .copy(reader, versions, text)
-                      .setRevisions(last.pointer().getRevisions()));
     }
   }
 }

@@ -5,7 +5,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,6 @@ import org.apache.zeppelin.clustering.content.Retention;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -100,6 +98,7 @@ public final class OwnStorage implements AutoCloseable {
   private final NoteTexts texts;
   private final NoteRevisions revisions;
   private final NoteVersions history;
+  private final NoteCreation creation;
   private final RecycleBin bin;
   private final HistorySpace space;
   private final ScheduleClock clock;
@@ -187,9 +186,10 @@ public final class OwnStorage implements AutoCloseable {
             clock::estimate,
             () -> clock.now().isPresent(),
             System::nanoTime);
+    this.creation = new NoteCreation(metadata, texts, committer, history);
     this.bin =
         new RecycleBin(
-            metadata, texts, committer, history, settings.get(Settings.HISTORY_REMOVED_MS));
+            metadata, texts, committer, creation, settings.get(Settings.HISTORY_REMOVED_MS));
     this.space = new HistorySpace(metadata, disk, bin);
     this.folding = new PatchFolding(metadata, texts, writes);
     this.paths = new NotePaths(metadata);
@@ -318,42 +318,50 @@ public final class OwnStorage implements AutoCloseable {
    */
   public void save(String noteId, long claim, Text text) throws IOException {
     synchronized (writes.of(noteId)) {
-      history.save(noteId, claim, ofDraft(noteId), text.get(), folding.admits(noteId, claim));
+      byte[] bytes = text.get();
+      if (!creation.saveDraft(noteId, claim, bytes)) {
+        history.save(noteId, claim, bytes, folding.admits(noteId, claim));
+      }
     }
   }
 
-  private List<Command> ofDraft(String noteId) {
-    return metadata.local().notes().draftSession(noteId).isPresent()
-        ? List.of(EntryCommands.stored(noteId))
-        : List.of();
+  /**
+   * Lets the first {@link #save} of a draft create this note. Call this when the tree has the
+   * draft.
+   */
+  public void addDraft(NewNote note) throws IOException {
+    creation.addDraft(note);
+  }
+
+  /** Empty unless the note is a draft of this server. Does not block. */
+  public Optional<NewNote> draft(String noteId) {
+    return creation.draft(noteId);
+  }
+
+  /** Makes the first text of a new note a revision too, as {@link #checkpoint} would. */
+  public NewNote withCheckpoint(NewNote note, String message, Optional<String> author) {
+    StoredRevision name = revisions.name(message);
+    return note.withNameOfText(name).with(ofAuthor(name, author));
   }
 
   /**
-   * Saves a note from another storage, and adds it to the tree in the same request.
+   * Creates a note that is no draft, in one log entry.
    *
-   * @param claim log index of this server's claim on the note
+   * @param claim log index of this server's claim on the note's id
    * @param text in UTF-8
-   * @throws IOException if it is not certain that the note was saved; the message is a clause
+   * @throws IOException if it is not certain that the note was created; the message is a clause
    */
-  public void importNote(String noteId, long claim, String path, Streamed text, List<Command> with)
-      throws IOException {
-    List<Command> found = new ArrayList<>(with);
-    found.add(EntryCommands.found(noteId, 0, path));
-    texts.saveImported(noteId, claim, found, text, history.inherit(noteId, claim));
-    texts.forget(noteId);
+  public void add(NewNote note, long claim, Streamed text) throws IOException {
+    creation.add(note, claim, text);
   }
 
   /**
-   * As {@link #importNote}, for many small notes without revisions. One request saves all or none.
+   * As {@link #add}, for many small notes. One log entry creates all or none.
    *
-   * @param paths by note id; not empty
-   * @param texts by note id
+   * @param notes with their texts; not empty. None has a history, or the id of a removed note
    */
-  public void importNotes(long claim, Map<String, String> paths, Map<String, byte[]> texts)
-      throws IOException {
-    List<Command> found = new ArrayList<>();
-    paths.forEach((noteId, path) -> found.add(EntryCommands.found(noteId, 0, path)));
-    committer.saveNew(claim, texts, found);
+  public void addAll(Map<NewNote, byte[]> notes, long claim) throws IOException {
+    creation.addAll(notes, claim);
   }
 
   /** State of the notes on the disk of this server. Returns at once. */
@@ -436,30 +444,15 @@ public final class OwnStorage implements AutoCloseable {
   public Optional<StoredRevision> checkpoint(
       String noteId, long claim, String message, Optional<String> author) throws IOException {
     StoredRevision name = revisions.name(message);
-    List<Command> with =
-        mirror.isPresent() && author.isPresent()
-            ? List.of(GitMirror.author(name.getId(), author.get()))
-            : List.of();
     synchronized (writes.of(noteId)) {
-      return revisions.add(noteId, claim, name, with);
+      return revisions.add(noteId, claim, name, ofAuthor(name, author));
     }
   }
 
-  /**
-   * Adds a revision from another storage to a new note. This replaces the stored text, so the
-   * caller saves or {@link #importNote imports} the note afterwards.
-   *
-   * @param claim log index of this server's claim on the note
-   * @param name id, message and time of the revision
-   * @param text in UTF-8
-   * @throws IOException if it is not certain that the revision was saved; the message is a clause
-   */
-  public void importRevision(String noteId, long claim, StoredRevision name, Streamed text)
-      throws IOException {
-    synchronized (writes.of(noteId)) {
-      texts.saveImported(noteId, claim, List.of(), text, history.inherit(noteId, claim));
-      revisions.add(noteId, claim, name, List.of());
-    }
+  private List<Command> ofAuthor(StoredRevision revision, Optional<String> author) {
+    return mirror.isPresent() && author.isPresent()
+        ? List.of(GitMirror.author(revision.getId(), author.get()))
+        : List.of();
   }
 
   /** The revisions of a note, the newest last. */

@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.content.Pointers;
-import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Row;
@@ -33,19 +31,19 @@ public final class RecycleBin {
   private final Metadata metadata;
   private final NoteTexts texts;
   private final NoteCommitter committer;
-  private final NoteVersions history;
+  private final NoteCreation creation;
   private final long keptMillis;
 
   RecycleBin(
       Metadata metadata,
       NoteTexts texts,
       NoteCommitter committer,
-      NoteVersions history,
+      NoteCreation creation,
       long keptMillis) {
     this.metadata = metadata;
     this.texts = texts;
     this.committer = committer;
-    this.history = history;
+    this.creation = creation;
     this.keptMillis = keptMillis;
   }
 
@@ -70,13 +68,11 @@ public final class RecycleBin {
     if (Pointers.keptVersion(metadata.local(), noteId) != removed.version()) {
       throw new IOException("another request has just changed it. Try again");
     }
-    List<Command> with = new ArrayList<>();
-    with.add(Schema.REMOVED_NOTES.require(noteId, removed.version()));
-    with.add(Schema.PERMISSIONS.put(noteId, note.getPermission()));
-    with.add(EntryCommands.found(noteId, 0, path(note)));
-
-    Streamed text = StoppedText.of(Pointers.read(texts.reader(noteId), note.getContent()));
-    texts.saveImported(noteId, claim, with, text, history.inherit(noteId, claim));
+    creation.add(
+        new NewNote(noteId, path(note), note.getPermission())
+            .with(List.of(Schema.REMOVED_NOTES.require(noteId, removed.version()))),
+        claim,
+        StoppedText.of(Pointers.read(texts.reader(noteId), note.getContent())));
   }
 
   /** As {@link #delete}, and each server also deletes the traces of the note in its other data. */

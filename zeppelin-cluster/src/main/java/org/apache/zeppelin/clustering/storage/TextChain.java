@@ -82,9 +82,8 @@ final class TextChain {
   /** The same, with a text that the source does not have. */
   ContentEntry copy(TextReader source, List<StoredRevision> earlier, Streamed text)
       throws IOException {
-    // Like a save, a text that is in memory already waits for no room in the heap.
-    return copyBefore(
-        source, earlier, () -> text.isInMemory() ? addTo(last, text.whole()).refs() : add(text));
+    // Like a save, a text that is in memory already needs no room in the heap.
+    return copyBefore(source, earlier, () -> text.isInMemory() ? addWhole(text) : add(text));
   }
 
   private ContentEntry copyBefore(
@@ -118,18 +117,27 @@ final class TextChain {
   }
 
   /** Returns the segments of the text, the newest first. */
-  private List<SegmentRef> add(Streamed text) throws IOException {
+  List<SegmentRef> add(Streamed text) throws IOException {
     try {
       // The text before is in memory too.
-      last = HeapRoom.OWN.load(2 * text.length(), () -> addTo(last, text.whole()));
-      return last.refs();
-    } catch (TooLargeException | NoRoomException e) {
+      return HeapRoom.OWN.load(2 * text.length(), () -> addWhole(text));
+    } catch (TooLargeException | NoRoomException | OutOfMemoryError e) {
       return addInParts(text);
     }
   }
 
+  private List<SegmentRef> addWhole(Streamed text) throws IOException {
+    last = addTo(last, text.whole());
+    return last.refs();
+  }
+
+  /** The text of a pointer that {@link #copy} has returned, if it is in memory. */
+  StoredText textOf(ContentEntry pointer) {
+    return last.refs().indexOf(Pointers.target(pointer.getNote())) == 0 ? last : StoredText.NONE;
+  }
+
   /** Like {@link #add}, for any length. Shares no chunks. */
-  List<SegmentRef> addInParts(Streamed text) throws IOException {
+  private List<SegmentRef> addInParts(Streamed text) throws IOException {
     List<SegmentRef> segments = new ArrayList<>();
     SegmentSeries.save(
         noteId,

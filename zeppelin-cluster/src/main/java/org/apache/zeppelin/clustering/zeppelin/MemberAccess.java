@@ -97,7 +97,14 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
         new Permissions(services.metadata(), services.servers(), owners, subscriptions::check);
     this.permissionImport = new PermissionImport(services.metadata(), services.servers());
     this.permissionGateway =
-        new PermissionGateway(permissions, notes, configuration, services.stricter(), sharing);
+        new PermissionGateway(
+            permissions,
+            noteId ->
+                services.storage().draft(noteId).map(note -> Permission.of(note.permission())),
+            notes,
+            configuration,
+            services.stricter(),
+            sharing);
     boolean fileBesideCopy =
         services.settings().storage().allowsCopy() && !ConfigurationCopy.isLocal(configuration);
     this.permissionFollower =

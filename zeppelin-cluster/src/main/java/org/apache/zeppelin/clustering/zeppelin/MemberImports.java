@@ -8,6 +8,7 @@ import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
+import org.apache.zeppelin.clustering.storage.NewNote;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
@@ -66,11 +67,15 @@ final class MemberImports implements FileImport.Member {
   }
 
   @Override
-  public void add(Note note, AuthenticationInfo user, Permission permission) throws IOException {
-    String noteId = note.getId();
-    tree.add(note, user, session -> access.gateway().ofRestored(session, noteId, permission));
+  public void add(Note note, AuthenticationInfo user, NewNote first) throws IOException {
+    tree.add(note, user, first);
     // Pages can still show a removed note that had this id, and other permissions.
-    notes.pages.subscriptions.endUnpermitted(noteId);
+    notes.pages.subscriptions.endUnpermitted(note.getId());
+  }
+
+  @Override
+  public Permission normalized(Permission permission) {
+    return access.gateway().normalized(permission);
   }
 
   @Override

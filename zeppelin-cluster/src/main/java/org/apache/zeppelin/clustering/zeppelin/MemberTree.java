@@ -3,9 +3,12 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -24,6 +27,7 @@ import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.storage.NewNote;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
@@ -71,7 +75,6 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
             new Peers(metadata, services.clients()),
             follower,
             notes.open,
-            services.retries()::submit,
             services.config().get(Settings.NOTES_MAX));
     this.actions = new TreeActions(notes.list, tree, storage, notes.saver, this);
   }
@@ -123,7 +126,9 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
   private void adopt() throws IOException {
     MetadataView listed = metadata.latest();
-    access.adoptAll(listed, listed.notes().in("/"));
+    Map<String, String> paths = new LinkedHashMap<>();
+    listed.notes().forEachStored(paths::put);
+    access.adoptAll(listed, paths);
   }
 
   /** Lists have no drafts, and a needless list would delay the next one. */
@@ -152,8 +157,13 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   }
 
   @Override
-  public List<Command> firstPermissions(String session, String noteId, AuthenticationInfo user) {
-    return access.gateway().ofNew(session, noteId, user);
+  public Permission firstPermission(AuthenticationInfo user) {
+    return access.gateway().ofRequest(user);
+  }
+
+  @Override
+  public void addDraft(NewNote note) throws IOException {
+    services.storage().addDraft(note);
   }
 
   @Override

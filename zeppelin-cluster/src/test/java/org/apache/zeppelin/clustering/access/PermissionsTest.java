@@ -15,7 +15,6 @@ import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.junit.Rule;
 import org.junit.Test;
@@ -114,20 +113,6 @@ public class PermissionsTest extends PermissionServers {
     make(0, "n", ANNS);
     assertThrows(IOException.class, () -> permissions.get(1).change("n", p -> Permission.PUBLIC));
     assertEquals(Optional.of(ANNS), permissions.get(1).of("n"));
-  }
-
-  @Test
-  public void anImportReplacesOtherPermissionsAndKeepsTheSpellingOfItsOwn() throws Exception {
-    Permission capital = Permission.PUBLIC.with(Kind.OWNERS, Set.of("Ann"));
-    nodes.get(0).commit(List.of(Schema.PERMISSIONS.put("n", capital.entry())));
-    String session = nodes.get(0).servers.requireSession();
-
-    nodes.get(0).commit(permissions.get(0).ofReturning(session, "n", capital, ANNS));
-    assertEquals(Optional.of(capital), permissions.get(1).of("n"));
-
-    Permission locked = FirstPermissions.LOCKED;
-    nodes.get(0).commit(permissions.get(0).ofReturning(session, "n", locked, locked));
-    assertEquals(Optional.of(locked), permissions.get(1).of("n"));
   }
 
   @Test

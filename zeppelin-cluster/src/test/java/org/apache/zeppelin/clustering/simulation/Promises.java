@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
@@ -78,7 +79,10 @@ final class Promises {
     if (path.isPresent()) {
       paths.computeIfAbsent(noteId, id -> new HashSet<>()).add(path.get());
       require(!removed.contains(noteId), noteId, "was removed, but is in the tree again");
-      require(newest.get(Keys.permission(noteId)).isPresent(), noteId, "has no permissions");
+      require(
+          isStored(noteId) == newest.has(Schema.PERMISSIONS, noteId),
+          noteId,
+          "has permissions without a text, or none");
       if (Collections.frequency(newest.notes().in("/").values(), path.get()) > 1) {
         scheduler.broken("Two notes have the path " + path.get());
       }
@@ -86,8 +90,12 @@ final class Promises {
   }
 
   private void requireRight(String noteId, MetadataView before, Set<String> actor) {
+    // Nobody owns a draft.
     List<String> owners =
-        before.get(Keys.permission(noteId)).orElseThrow().getValue().getPermission().getOwners();
+        before
+            .value(Schema.PERMISSIONS, noteId)
+            .map(PermissionEntry::getOwners)
+            .orElse(List.of(""));
     require(
         actor == null || owners.isEmpty() || !Collections.disjoint(owners, actor),
         noteId,

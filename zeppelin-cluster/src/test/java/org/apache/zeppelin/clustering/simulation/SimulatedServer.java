@@ -46,8 +46,7 @@ final class SimulatedServer extends Member {
             System::nanoTime);
     runs.addListener(promises.runs::ended);
     zeppelin.use(
-        new ClusterTree(
-            metadata, servers, peers, follower, openNotes, retries::submit, Integer.MAX_VALUE),
+        new ClusterTree(metadata, servers, peers, follower, openNotes, Integer.MAX_VALUE),
         new Permissions(metadata, servers, openNotes.owners(), noteId -> {}),
         openNotes,
         runs);

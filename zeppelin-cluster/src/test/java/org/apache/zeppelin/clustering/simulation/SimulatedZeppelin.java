@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
+import org.apache.zeppelin.clustering.storage.NewNote;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 
 /**
@@ -143,8 +144,10 @@ final class SimulatedZeppelin extends FollowingNotes {
     tree.add(
         noteId,
         path,
-        session -> permissions.ofNew(session, noteId, Permission.PUBLIC),
-        () -> memory.put(noteId, text));
+        () -> {
+          storage.addDraft(new NewNote(noteId, path, Permission.PUBLIC.entry()));
+          memory.put(noteId, text);
+        });
     save(noteId, text);
   }
 

@@ -2,8 +2,8 @@
 package org.apache.zeppelin.clustering.simulation;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.rpc.NoteCalls;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
+import org.apache.zeppelin.clustering.storage.NewNote;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 
@@ -48,9 +49,7 @@ final class StorageServer extends Member {
             DaemonThreads.pool("cluster-note-saves"),
             new Operations(System::nanoTime));
     contexts = new RequestContexts(notes.owners(), zeppelin, saver, zeppelin);
-    tree =
-        new ClusterTree(
-            metadata, servers, peers, follower, notes, retries::submit, Integer.MAX_VALUE);
+    tree = new ClusterTree(metadata, servers, peers, follower, notes, Integer.MAX_VALUE);
 
     sessions.start(metadata);
     metadata.watch(follower);
@@ -65,7 +64,13 @@ final class StorageServer extends Member {
   void create(String noteId) throws IOException {
     NoteText text = new NoteText();
     text.paste(Patch.MAX_BYTES);
-    tree.add(noteId, "/" + noteId, session -> List.of(), () -> zeppelin.load(noteId, text));
+    tree.add(
+        noteId,
+        "/" + noteId,
+        () -> {
+          storage.addDraft(new NewNote(noteId, "/" + noteId, Permission.PUBLIC.entry()));
+          zeppelin.load(noteId, text);
+        });
     zeppelin.save(noteId);
   }
 

@@ -507,11 +507,7 @@ public class NoteVersionsTest {
     scheduled("2");
     try (VersionedNote restored =
         new VersionedNote(folder.newFolder().toPath(), Format.UNDERSTOOD)) {
-      HistoryBackup backup = backUp(target);
-      for (int attempt = 0; attempt < 2; attempt++) {
-        restored.versions.importFrom(backup, ID, restored.claim(), () -> streamed("2"));
-      }
-      restored.create("/n", "2");
+      restore(restored, backUp(target), "2");
       restored.collect();
       assertEquals(note.history(), restored.history());
 
@@ -531,8 +527,12 @@ public class NoteVersionsTest {
     assertFalse(Files.exists(target.resolve("notebook/.history/" + ID)));
   }
 
-  private static Streamed streamed(String text) {
-    return Streamed.of(text.getBytes(ISO_8859_1));
+  private static void restore(VersionedNote target, HistoryBackup backup, String text)
+      throws IOException {
+    target.creation.add(
+        VersionedNote.ofAnn("/n").withHistory(sink -> {}, backup),
+        target.claim(),
+        Streamed.of(text.getBytes(ISO_8859_1)));
   }
 
   /** The present readers may not see that version. */
@@ -544,9 +544,8 @@ public class NoteVersionsTest {
     try (VersionedNote restored =
         new VersionedNote(folder.newFolder().toPath(), Format.UNDERSTOOD)) {
       HistoryBackup backup = backUp(folder.newFolder().toPath());
-      restored.versions.importFrom(backup, ID, restored.claim(), () -> streamed(shared));
+      restore(restored, backup, shared);
       assertEquals(shared, restored.text());
-      restored.create("/n", shared);
       assertEquals(note.history(), restored.history());
     }
   }

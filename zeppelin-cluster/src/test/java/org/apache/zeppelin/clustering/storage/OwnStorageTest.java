@@ -8,13 +8,13 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 
-import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
@@ -55,6 +56,7 @@ import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 import org.apache.zeppelin.clustering.storage.transfer.DiskExport;
 import org.apache.zeppelin.clustering.storage.transfer.FileNames;
+import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
 import org.eclipse.jgit.util.FileUtils;
 import org.junit.After;
 import org.junit.Before;
@@ -127,12 +129,27 @@ public class OwnStorageTest {
   }
 
   /** Makes the server the owner of the note. A new note is a draft until its first save. */
-  private long claim(int server) {
-    if (nodes.get(server).metadata.latest().notes().path(NOTE).isEmpty()) {
-      String session = nodes.get(server).servers.requireSession();
-      change(new TreeCommand(TreeStep.DRAFT, NOTE).setPath("/team/plan").setSession(session));
+  private long claim(int server) throws IOException {
+    if (nodes.get(server).metadata.latest().notes().path(NOTE).isPresent()) {
+      return own(server);
     }
-    return own(server);
+    String session = nodes.get(server).servers.requireSession();
+    change(new TreeCommand(TreeStep.DRAFT, NOTE).setPath("/team/plan").setSession(session));
+    long claim = own(server);
+    storages.get(server).addDraft(open(NOTE, "/team/plan"));
+    return claim;
+  }
+
+  private static NewNote open(String noteId, String path) {
+    return new NewNote(noteId, path, Permission.PUBLIC.entry());
+  }
+
+  /** Each note has its path as its text. */
+  private void addAll(long claim, Map<String, String> paths) throws IOException {
+    Map<NewNote, byte[]> notes = new LinkedHashMap<>();
+    paths.forEach(
+        (noteId, path) -> notes.put(open(noteId, path), path.getBytes(StandardCharsets.UTF_8)));
+    storages.get(0).addAll(notes, claim);
   }
 
   private long own(int server) {
@@ -163,7 +180,7 @@ public class OwnStorageTest {
       String other = "2BBBBBBB" + i;
       List<Command> put = List.of(Commands.put(Keys.note(other), "s0"));
       long owned = nodes.get(0).commit(put).getIndex();
-      storages.get(0).save(other, owned, () -> bytes);
+      storages.get(0).add(open(other, "/" + other), owned, Streamed.of(bytes));
     }
   }
 
@@ -204,19 +221,18 @@ public class OwnStorageTest {
     for (int i = 0; i < 100; i++) {
       paths.put("2C" + i, "/old/" + i);
     }
-    Map<String, byte[]> texts =
-        Maps.transformValues(paths, path -> path.getBytes(StandardCharsets.UTF_8));
+
     List<Command> claims =
         paths.keySet().stream()
             .map(id -> Commands.put(Keys.note(id), "s0"))
             .collect(Collectors.toList());
     long former = nodes.get(0).commit(claims).getIndex();
     nodes.get(0).commit(List.of(Commands.put(Keys.note("2C77"), "s1")));
-    assertThrows(IOException.class, () -> storages.get(0).importNotes(former, paths, texts));
+    assertThrows(IOException.class, () -> addAll(former, paths));
     assertEquals(0, nodes.get(0).metadata.latest().notes().size());
 
     long claim = nodes.get(0).commit(claims).getIndex();
-    storages.get(0).importNotes(claim, paths, texts);
+    addAll(claim, paths);
     for (String noteId : paths.keySet()) {
       // Before any repair: a majority has the segment when the import returns.
       long copies =
@@ -462,10 +478,8 @@ public class OwnStorageTest {
     assertEquals("first", read(0));
     patch(claim, "needs only the log");
     Map<String, String> paths = Map.of("2C1", "/a", "2C2", "/b");
-    Map<String, byte[]> texts = Map.of("2C1", new byte[1], "2C2", new byte[1]);
-    String many =
-        assertThrows(IOException.class, () -> storages.get(0).importNotes(claim, paths, texts))
-            .getMessage();
+
+    String many = assertThrows(IOException.class, () -> addAll(claim, paths)).getMessage();
     assertEquals(many, 3, many.split("is full").length);
   }
 
@@ -477,6 +491,7 @@ public class OwnStorageTest {
     }
     awaitOneSegment();
     change(new TreeCommand(TreeStep.REMOVE_NOTE, NOTE));
+    nodes.get(0).commit(List.of(Schema.REMOVED_NOTES.remove(NOTE)));
     Result released = nodes.get(0).commit(List.of(Commands.delete(Keys.note(NOTE))));
     assertEquals(ResultCode.OK, released.getCode());
     for (int server = 0; server < 3; server++) {
@@ -516,27 +531,25 @@ public class OwnStorageTest {
     }
   }
 
-  /**
-   * An import that was interrupted continues: the text of a revision must not pass for the note.
-   */
+  /** The text of a revision must not pass for the note. */
   @Test
   public void aNoteIsListedWhenItsImportedRevisionsAreComplete() throws Exception {
     long claim = own(0);
-    for (String text : List.of("first", "second")) {
-      StoredRevision name = new StoredRevision().setId(text).setMessage("m").setTimeMillis(1);
-      storages
-          .get(0)
-          .importRevision(NOTE, claim, name, Streamed.of(text.getBytes(StandardCharsets.UTF_8)));
-      assertEquals(Map.of(), storages.get(1).list());
-    }
+    NewNote.Revisions revisions =
+        sink -> {
+          for (String text : List.of("first", "second")) {
+            StoredRevision name = new StoredRevision().setId(text).setMessage("m").setTimeMillis(1);
+            sink.add(name, Streamed.of(text.getBytes(StandardCharsets.UTF_8)));
+            assertEquals(Map.of(), storages.get(1).list());
+            assertEquals(List.of(), storages.get(1).revisions(NOTE));
+          }
+        };
     storages
         .get(0)
-        .importNote(
-            NOTE,
+        .add(
+            open(NOTE, "/team/plan").withHistory(revisions, HistoryBackup.none()),
             claim,
-            "/team/plan",
-            Streamed.of("second".getBytes(StandardCharsets.UTF_8)),
-            List.of());
+            Streamed.of("second".getBytes(StandardCharsets.UTF_8)));
     assertEquals(Map.of(NOTE, "/team/plan"), storages.get(1).list());
     assertEquals(
         List.of("first", "second"),
@@ -560,14 +573,16 @@ public class OwnStorageTest {
               out.write(text);
               throw new IOException("of the test");
             });
-    assertThrows(
-        IOException.class, () -> storages.get(0).importNote(NOTE, claim, "/a", broken, List.of()));
+    assertThrows(IOException.class, () -> storages.get(0).add(open(NOTE, "/a"), claim, broken));
     assertEquals(Map.of(), storages.get(0).list());
     StoredRevision name = new StoredRevision().setId("r").setMessage("m").setTimeMillis(1);
-    storages.get(0).importRevision(NOTE, claim, name, Streamed.of(huge, out -> out.write(text)));
+    NewNote.Revisions revisions = sink -> sink.add(name, Streamed.of(huge, out -> out.write(text)));
     storages
         .get(0)
-        .importNote(NOTE, claim, "/a", Streamed.of(huge, out -> out.write(text, 0, 9)), List.of());
+        .add(
+            open(NOTE, "/a").withHistory(revisions, HistoryBackup.none()),
+            claim,
+            Streamed.of(huge, out -> out.write(text, 0, 9)));
 
     assertArrayEquals(Arrays.copyOf(text, 9), storages.get(1).stream(NOTE).whole());
     assertEquals(Map.of(NOTE, "/a"), storages.get(1).list());

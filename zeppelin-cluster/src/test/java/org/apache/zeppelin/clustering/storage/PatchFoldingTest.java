@@ -13,6 +13,7 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
 import org.apache.log4j.Logger;
 import org.apache.log4j.SimpleLayout;
 import org.apache.log4j.WriterAppender;
@@ -62,7 +63,10 @@ public class PatchFoldingTest {
     log.commit(Commands.raise(5, "former"));
     log.useOwnStorage();
     log.claim(NOTE);
-    save("first");
+    committer.saveNew(
+        metadata.local().version(Keys.note(NOTE)),
+        Map.of(NOTE, "first".getBytes(UTF_8)),
+        List.of());
     log.commit(Commands.raise(OldFormats.PATCHES, "present"));
     save("patched");
     assertTrue(pointer().isSetPatch());
@@ -80,12 +84,7 @@ public class PatchFoldingTest {
   private void save(String text) throws IOException {
     long claim = metadata.local().version(Keys.note(NOTE));
     texts.save(
-        NOTE,
-        claim,
-        List.of(),
-        text.getBytes(UTF_8),
-        folding.admits(NOTE, claim),
-        NoteTexts.ListUpdate.NONE);
+        NOTE, claim, text.getBytes(UTF_8), folding.admits(NOTE, claim), NoteTexts.ListUpdate.NONE);
     assertEquals(text, new String(texts.read(NOTE), UTF_8));
   }
 

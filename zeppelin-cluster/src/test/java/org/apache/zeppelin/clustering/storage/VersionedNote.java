@@ -23,7 +23,6 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Retention;
 import org.apache.zeppelin.clustering.content.VersionCause;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
@@ -31,6 +30,7 @@ import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
@@ -54,6 +54,7 @@ final class VersionedNote implements AutoCloseable {
   NoteTexts texts;
   NoteVersions versions;
   NoteRevisions revisions;
+  NoteCreation creation;
   RecycleBin bin;
   boolean clocksAgree = true;
 
@@ -115,10 +116,18 @@ final class VersionedNote implements AutoCloseable {
   }
 
   /** Ann owns the note. */
+  static NewNote ofAnn(String path) {
+    return new NewNote(
+        ID, path, new PermissionEntry(List.of("ann"), List.of(), List.of(), List.of()));
+  }
+
+  /** As Ann's request does it, with a draft. */
   void create(String path, String text) throws IOException {
-    metadata.setOwners(ID, "ann");
-    versions.save(
-        ID, claim(), List.of(EntryCommands.found(ID, 0, path)), text.getBytes(UTF_8), true);
+    long claim = claim();
+    metadata.apply(
+        new TreeCommand(TreeStep.DRAFT, ID).setPath(path).setSession(InMemoryMetadata.SESSION));
+    creation.addDraft(ofAnn(path));
+    creation.saveDraft(ID, claim, text.getBytes(UTF_8));
   }
 
   /** Another owner continues, with nothing in its memory. */
@@ -138,9 +147,10 @@ final class VersionedNote implements AutoCloseable {
             () -> nowMillis,
             () -> clocksAgree,
             () -> nowMillis * 1_000_000);
+    creation = new NoteCreation(metadata, texts, committer, versions);
     bin =
         new RecycleBin(
-            metadata, texts, committer, versions, settings.get(Settings.HISTORY_REMOVED_MS));
+            metadata, texts, committer, creation, settings.get(Settings.HISTORY_REMOVED_MS));
   }
 
   void restartWith(Config other) {
@@ -175,7 +185,7 @@ final class VersionedNote implements AutoCloseable {
 
   /** A save without a request. */
   void save(String text) throws IOException {
-    versions.save(ID, claim(), List.of(), text.getBytes(UTF_8), true);
+    versions.save(ID, claim(), text.getBytes(UTF_8), true);
   }
 
   /** Returns the id of the version. */

@@ -2,19 +2,15 @@
 package org.apache.zeppelin.clustering.notes.tree;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
-import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -52,7 +48,7 @@ public final class ClusterTree {
   private final Peers peers;
   private final TreeFollower follower;
   private final OpenNotes openNotes;
-  private final RetryingWriter retryingWriter;
+
   private final int maxNotes;
 
   /**
@@ -64,27 +60,24 @@ public final class ClusterTree {
       Peers peers,
       TreeFollower follower,
       OpenNotes openNotes,
-      RetryingWriter retryingWriter,
       int maxNotes) {
     this.metadata = metadata;
     this.servers = servers;
     this.peers = peers;
     this.follower = follower;
     this.openNotes = openNotes;
-    this.retryingWriter = retryingWriter;
+
     this.maxNotes = maxNotes;
   }
 
   /**
-   * Adds a draft, which this server owns. Its first save keeps it in the tree.
+   * Reserves the id and the path of a new note, as a draft that this server owns. Its first save
+   * creates the note. The draft has no permissions and no text in the metadata, and ends with the
+   * session.
    *
-   * @param first returns, for a session, further commands for the same request
    * @param load puts the note into memory
    */
-  @SuppressWarnings("FutureReturnValueIgnored") // The writer retries; a conflict means a save.
-  public void add(
-      String noteId, String path, Function<String, List<Command>> first, OwnerAction load)
-      throws IOException {
+  public void add(String noteId, String path, OwnerAction load) throws IOException {
     String session = session();
     if (metadata.local().notes().size() >= maxNotes) {
       throw new IOException(
@@ -93,32 +86,22 @@ public final class ClusterTree {
               + " notes, which is the limit. Remove notes and empty the trash, or raise"
               + " zeppelin.cluster.notes.max");
     }
-    List<Command> commands = new ArrayList<>();
-    commands.add(
-        Command.tree(new TreeCommand(TreeStep.DRAFT, noteId).setPath(path).setSession(session)));
-    commands.addAll(first.apply(session));
+    TreeCommand draft = new TreeCommand(TreeStep.DRAFT, noteId).setPath(path).setSession(session);
     openNotes.requests().adds(noteId);
-    boolean leftOver = true;
+    // A request without an answer may have been committed.
+    boolean unused = true;
     try {
-      Result result = openNotes.claimer().create(noteId, session, commands);
-      leftOver = result.getCode() == ResultCode.OK;
+      Result result = openNotes.claimer().create(noteId, session, List.of(Command.tree(draft)));
+      unused = result.getCode() == ResultCode.OK;
       follow(result);
       load.run();
-      leftOver = false;
+      unused = false;
     } catch (MetadataException e) {
       throw new IOException("The note cannot be added now: " + e.getMessage(), e);
     } finally {
       openNotes.claimer().created(noteId);
-      if (leftOver) {
-        // A request without an answer may have been committed.
+      if (unused) {
         openNotes.releaser().releaseNew(noteId);
-        retryingWriter.commit(
-            "draft " + noteId,
-            List.of(
-                Schema.PATHS.requireAbsent(noteId),
-                // The history that an unfinished restore has left must wait for the next one.
-                Schema.CONTENTS.requireAbsent(noteId),
-                Command.tree(new TreeCommand(TreeStep.REMOVE_NOTE, noteId))));
       }
     }
   }

@@ -4,11 +4,11 @@ package org.apache.zeppelin.clustering.zeppelin.access;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
@@ -16,7 +16,6 @@ import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.access.Permissions;
 import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -31,6 +30,7 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 public final class PermissionGateway {
 
   private final Permissions permissions;
+  private final Function<String, Optional<Permission>> drafts;
   private final NoteManager notes;
   private final ZeppelinConfiguration configuration;
   private final StricterSettings stricter;
@@ -57,8 +57,12 @@ public final class PermissionGateway {
     void afterChange(String noteId);
   }
 
+  /**
+   * @param drafts returns the permissions that a draft of this server will get
+   */
   public PermissionGateway(
       Permissions permissions,
+      Function<String, Optional<Permission>> drafts,
       NoteManager notes,
       ZeppelinConfiguration configuration,
       StricterSettings stricter,
@@ -66,6 +70,7 @@ public final class PermissionGateway {
     this.member = member;
     this.stricter = stricter;
     this.permissions = permissions;
+    this.drafts = drafts;
     this.notes = notes;
     this.configuration = configuration;
   }
@@ -87,7 +92,8 @@ public final class PermissionGateway {
     if (noteId == null) {
       return Permission.denied("the note id is missing");
     }
-    Optional<Permission> committed = permissions.of(noteId);
+    // In this order: a draft ends when this server has applied the permissions of its note.
+    Optional<Permission> committed = drafts.apply(noteId).or(() -> permissions.of(noteId));
     if (committed.isPresent()) {
       return committed.get();
     }
@@ -100,27 +106,21 @@ public final class PermissionGateway {
         : Permission.denied("there is no such note");
   }
 
-  /**
-   * Returns the commands that set the permissions of a note that the calling thread creates or
-   * clones. Commit them together with its claim.
-   */
-  public List<Command> ofNew(String session, String noteId, AuthenticationInfo user) {
+  /** Returns the permissions of a note that the calling thread creates or clones. */
+  public Permission ofRequest(AuthenticationInfo user) {
     RequestContext request = member.request();
-    Permission first =
-        request
-            .requester()
-            .filter(
-                cloner ->
-                    cloner.change() == Change.NEW_NOTE && !configuration.getShiroPath().isBlank())
-            .map(
-                cloner ->
-                    FirstPermissions.ofClone(
-                        of(cloner.noteId()),
-                        request.namesVersion(),
-                        creator(user),
-                        stricter.makesNotesPublic()))
-            .orElseGet(() -> ofNew(user));
-    return permissions.ofNew(session, noteId, first);
+    return request
+        .requester()
+        .filter(
+            cloner -> cloner.change() == Change.NEW_NOTE && !configuration.getShiroPath().isBlank())
+        .map(
+            cloner ->
+                FirstPermissions.ofClone(
+                    of(cloner.noteId()),
+                    request.namesVersion(),
+                    creator(user),
+                    stricter.makesNotesPublic()))
+        .orElseGet(() -> ofNew(user));
   }
 
   /** Returns the permissions of a note that the user creates. */
@@ -134,13 +134,13 @@ public final class PermissionGateway {
         : names(Set.of(user.getUser())).stream().findAny();
   }
 
-  /** Returns the commands that give an added note the permissions that its plan names. */
-  public List<Command> ofRestored(String session, String noteId, Permission saved) {
+  /** Returns the permissions with the names as this cluster spells them. */
+  public Permission normalized(Permission saved) {
     Permission permission = saved;
     for (Kind kind : Kind.values()) {
       permission = permission.with(kind, names(saved.names(kind)));
     }
-    return permissions.ofReturning(session, noteId, saved, permission);
+    return permission;
   }
 
   /**

@@ -36,6 +36,7 @@ import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
+import org.apache.zeppelin.clustering.storage.NewNote;
 import org.apache.zeppelin.clustering.storage.remote.Stamp;
 import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
 import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
@@ -99,8 +100,11 @@ public final class FileImport implements ClusterActions.Import {
 
     void move(String noteId, String path, AuthenticationInfo user) throws IOException;
 
-    /** Adds a note to the tree with these permissions, in one commit. */
-    void add(Note note, AuthenticationInfo user, Permission permission) throws IOException;
+    /** Returns the permissions with the names as this cluster spells them. */
+    Permission normalized(Permission permission);
+
+    /** Adds a note as a draft. Its first save creates it. */
+    void add(Note note, AuthenticationInfo user, NewNote first) throws IOException;
 
     /** Locks a note that this server owns. */
     void lock(String noteId) throws IOException;
@@ -234,12 +238,15 @@ public final class FileImport implements ClusterActions.Import {
     boolean added = plan.result() == NotePlan.Result.ADDED;
     if (added && request.source.isBackup()) {
       // The note comes back with the origin that it had.
-      addRestored(
-          parse(plan.id(), plan.path(), json.toString()),
-          plan.permission(),
-          history,
-          versions,
-          request.user);
+      NewNote.Revisions revisions =
+          sink -> {
+            for (GitHistory.Version version : history.versions(plan.id())) {
+              sink.add(history.revision(version), history.text(version));
+            }
+          };
+      add(newNote(plan).withHistory(revisions, versions), json, user);
+      LOGGER.info(
+          "Note restored from a backup note={} user={}", plan.id(), Words.printable(request.user));
       return;
     }
     if (!json.has(Stamp.FIELD)) {
@@ -247,10 +254,8 @@ public final class FileImport implements ClusterActions.Import {
       NoteText.part(json, "info").addProperty(NoteOrigin.KEY, plan.origin().text(plan.id()));
     }
     if (added) {
-      Note note = parse(plan.id(), plan.path(), json.toString());
-      member.add(note, user, plan.permission());
-      notes.saveNote(note, user);
-      imported(note, request.user, true);
+      add(storage.withCheckpoint(newNote(plan), FileFacts.IMPORT, user), json, user);
+      logImport(plan.id(), request.user, true);
     } else if (plan.result() == NotePlan.Result.UPDATED) {
       plan.formerSchedule().writeTo(NoteText.part(json, FORMER_SCHEDULE));
       ByteBuffer body = ByteBuffer.wrap(json.toString().getBytes(UTF_8));
@@ -259,32 +264,28 @@ public final class FileImport implements ClusterActions.Import {
     }
   }
 
-  /** The note is a draft until its save, so a crash leaves no note with the text of a revision. */
-  private void addRestored(
-      Note note, Permission permission, GitHistory history, HistoryBackup versions, String user)
-      throws IOException {
-    String noteId = note.getId();
-    member.add(note, new AuthenticationInfo(user), permission);
+  private NewNote newNote(NotePlan plan) {
+    return new NewNote(plan.id(), plan.path(), member.normalized(plan.permission()).entry());
+  }
+
+  private void add(NewNote first, JsonObject json, AuthenticationInfo user) throws IOException {
+    Note note = parse(first.id(), first.path(), json.toString());
+    member.add(note, user, first);
+    boolean saved = false;
     try {
-      // An attempt that a crash has ended can have left some.
-      Set<String> stored = storage.revisionIds(noteId);
-      for (GitHistory.Version version : history.versions(noteId)) {
-        if (!stored.contains(version.id())) {
-          storage.importRevision(noteId, history.revision(version), history.text(version));
-        }
-      }
-      storage.importVersions(note, versions);
+      notes.saveNote(note, user);
+      saved = true;
     } catch (IOException e) {
-      throw new IOException(
-          "The note is back, but lacks revisions ("
-              + e.getMessage()
-              + "). To try again, remove the note first",
-          e);
+      // The message of a save promises another attempt.
+      Throwable cause = e.getCause() instanceof IOException ? e.getCause() : e;
+      throw new IOException("The note may not have been added: " + cause.getMessage(), e);
     } finally {
-      notes.saveNote(note, new AuthenticationInfo(user));
-      member.imported(noteId, true);
+      if (!saved) {
+        // No later save can read the revisions of this request.
+        member.openNotes().releaser().releaseNew(first.id());
+      }
     }
-    LOGGER.info("Note restored from a backup note={} user={}", noteId, Words.printable(user));
+    member.imported(first.id(), true);
   }
 
   private Note parse(String noteId, String path, String text) throws IOException {
@@ -429,7 +430,10 @@ public final class FileImport implements ClusterActions.Import {
       member.lock(noteId);
     }
     store(note, previous, VersionCause.IMPORT, call.getUser());
-    imported(note, call.getUser(), false);
+    logImport(noteId, call.getUser(), false);
+    member.imported(noteId, false);
+    storage.checkpoint(
+        noteId, note.getPath(), FileFacts.IMPORT, new AuthenticationInfo(call.getUser()));
   }
 
   private void store(Note note, Optional<Note> previous, VersionCause cause, String user)
@@ -461,11 +465,8 @@ public final class FileImport implements ClusterActions.Import {
     }
   }
 
-  private void imported(Note note, String user, boolean added) throws IOException {
-    String noteId = note.getId();
+  private static void logImport(String noteId, String user, boolean added) {
     LOGGER.info(
         "Note imported from a file note={} added={} user={}", noteId, added, Words.printable(user));
-    member.imported(noteId, added);
-    storage.checkpoint(noteId, note.getPath(), FileFacts.IMPORT, new AuthenticationInfo(user));
   }
 }

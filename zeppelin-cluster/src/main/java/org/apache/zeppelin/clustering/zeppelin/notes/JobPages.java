@@ -10,6 +10,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ import org.slf4j.LoggerFactory;
 public final class JobPages implements JobCalls, AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(JobPages.class);
+  private static final long DRAFT_MILLIS = 100;
   private static final String PAGE = "JOB_MANAGER_PAGE";
   private static final String REST = "org.apache.zeppelin.rest.";
   private static final int MAX_WAITING = 1_000;
@@ -66,6 +68,9 @@ public final class JobPages implements JobCalls, AutoCloseable {
 
   /** The updates in their order. If too many wait, the oldest are dropped: newer ones follow. */
   private final Queue<String> updates = Queues.synchronizedQueue(EvictingQueue.create(MAX_WAITING));
+
+  /** Only the task {@link #teller} uses it. */
+  private final Queue<String> unsent = EvictingQueue.create(MAX_WAITING);
 
   private final Task teller;
 
@@ -115,7 +120,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
       // In this order: Zeppelin's check passes for a note that was removed meanwhile.
       if (job.get("unixTimeLastRun").getAsLong() > sinceMillis
           && permissions.isOwner(context.getUserAndRoles(), noteId)
-          && services.metadata().local().has(Schema.PERMISSIONS, noteId)) {
+          && services.metadata().local().notes().path(noteId).isPresent()) {
         jobs.add(gson.fromJson(job, NoteJobInfo.class));
       }
     }
@@ -201,7 +206,17 @@ public final class JobPages implements JobCalls, AutoCloseable {
 
   private void sendUpdates() {
     while (!updates.isEmpty()) {
-      String text = updates.remove();
+      unsent.add(updates.remove());
+    }
+    // Zeppelin reports a new note before its first save, when nobody has a right to it yet.
+    Set<String> drafts = services.metadata().local().versions(Schema.DRAFTS).keySet();
+    for (Iterator<String> next = unsent.iterator(); next.hasNext(); ) {
+      String text = next.next();
+      if (drafts.stream().anyMatch(noteId -> text.contains('"' + noteId + '"'))) {
+        teller.wakeAfter(DRAFT_MILLIS);
+        continue;
+      }
+      next.remove();
       jobsChanged(text);
       peers.callOthers(
           services.servers().id(),

@@ -27,13 +27,17 @@ import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.storage.NewNote;
 import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.slf4j.Logger;
@@ -197,7 +201,11 @@ final class NoteCopier {
         Lists.partition(small, SAVED_TOGETHER),
         notes -> {
           try {
-            storage.importNotes(Lists.transform(notes, each -> each.note.orElseThrow()));
+            Map<NewNote, Note> all = new LinkedHashMap<>();
+            for (FormerNotes.Content each : notes) {
+              all.put(newNote(each), each.note.orElseThrow());
+            }
+            storage.addAll(all);
           } catch (IOException | RuntimeException | Error e) {
             // One note can be the cause, or a disk that is too slow for so many files in one call.
             LOGGER.debug("Notes not imported together, trying each", e);
@@ -248,19 +256,29 @@ final class NoteCopier {
 
   private void copy(FormerNotes.Content content) {
     try {
-      copyRevisions(content.noteId);
+      NewNote note =
+          newNote(content).withHistory(sink -> readRevisions(content.noteId, sink), savedHistory);
       if (content.note.isPresent()) {
-        storage.importVersions(content.note.get(), savedHistory);
-        storage.importNote(content.note.get());
+        storage.add(note, content.note.get());
       } else {
-        storage.importVersions(content.noteId, content.text::orElseThrow, savedHistory);
-        storage.importText(content.noteId, content.path(), content.text.orElseThrow());
+        storage.addText(note, content.text.orElseThrow());
       }
     } catch (IOException | RuntimeException e) {
       report(content.noteId, content.path(), e);
     } catch (Error e) {
       exhausted(content.noteId, content.path(), e);
     }
+  }
+
+  /** The note gets the permissions that have waited for it, unless they change meanwhile. */
+  private NewNote newNote(FormerNotes.Content content) throws IOException {
+    Row<PermissionEntry> permission =
+        metadata
+            .local()
+            .row(Schema.PERMISSIONS, content.noteId)
+            .orElseThrow(() -> new IOException("its permissions are not imported yet"));
+    return new NewNote(content.noteId, content.path(), permission.value())
+        .with(List.of(Schema.PERMISSIONS.require(content.noteId, permission.version())));
   }
 
   /** A note that keeps exhausting the heap or the stack is left behind, so that the import ends. */
@@ -274,27 +292,14 @@ final class NoteCopier {
     }
   }
 
-  /** Continues after the last revision that the cluster has. */
-  private void copyRevisions(String noteId) throws IOException {
-    List<GitHistory.Version> versions = former.versions(noteId);
-    if (!versions.isEmpty()) {
-      for (GitHistory.Version each : versions.subList(stored(noteId, versions), versions.size())) {
-        copyRevision(noteId, each);
-      }
+  private void readRevisions(String noteId, NewNote.RevisionSink sink) throws IOException {
+    for (GitHistory.Version each : former.versions(noteId)) {
+      readRevision(noteId, each, sink);
     }
   }
 
-  /** Returns the position after the last revision that the cluster has. It can lack older ones. */
-  private int stored(String noteId, List<GitHistory.Version> versions) throws IOException {
-    Set<String> present = storage.revisionIds(noteId);
-    int end = versions.size();
-    while (end > 0 && !present.contains(versions.get(end - 1).id())) {
-      end--;
-    }
-    return end;
-  }
-
-  private void copyRevision(String noteId, GitHistory.Version version) throws IOException {
+  private void readRevision(String noteId, GitHistory.Version version, NewNote.RevisionSink sink)
+      throws IOException {
     GitHistory history = former.history();
     StoredRevision name;
     Streamed text;
@@ -310,6 +315,6 @@ final class NoteCopier {
       report.add(List.of(history.leaveOut(former.file(noteId), version, cause)));
       return;
     }
-    storage.importRevision(noteId, name, text);
+    sink.add(name, text);
   }
 }

@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
+import org.apache.zeppelin.clustering.storage.NewNote;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.CopiedNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
@@ -107,7 +108,7 @@ public final class OutsideNotes implements CopiedNotes {
             List.of(noteId),
             claimed -> {
               if (metadata.local().notes().path(noteId).isEmpty()) {
-                storage.importNote(note, permission.get());
+                storage.add(new NewNote(noteId, note.getPath(), permission.get().entry()), note);
               }
             });
     if (!metadata.latest().has(Schema.PATHS, noteId)) {

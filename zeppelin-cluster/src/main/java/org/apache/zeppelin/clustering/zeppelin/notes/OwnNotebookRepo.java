@@ -23,17 +23,14 @@ import net.bytebuddy.ClassFileVersion;
 import net.bytebuddy.dynamic.loading.ClassLoadingStrategy;
 import net.bytebuddy.implementation.InvocationHandlerAdapter;
 import net.bytebuddy.matcher.ElementMatchers;
-import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.content.VersionCause;
-import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.storage.NewNote;
 import org.apache.zeppelin.clustering.storage.NoteVersions;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.Stamp;
@@ -228,17 +225,6 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
         .announce(noteId, cause, requester.get().map(Requester::user).orElse(user));
   }
 
-  /** Adds the automatic versions in a backup to a note that is not saved yet. */
-  void importVersions(Note note, HistoryBackup backup) throws IOException {
-    importVersions(note.getId(), () -> Streamed.of(text(note)), backup);
-  }
-
-  /** The same, for a text in UTF-8 that is not parsed. */
-  void importVersions(String noteId, HeapRoom.Load<Streamed> text, HistoryBackup backup)
-      throws IOException {
-    write(noteId, claim -> storage.history().importFrom(backup, noteId, claim, text));
-  }
-
   void importRemoved(String noteId, HistoryBackup backup) throws IOException {
     write(noteId, claim -> storage.recycleBin().importFrom(backup, noteId, claim));
   }
@@ -248,16 +234,13 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
       String noteId, String notePath, String checkpointMsg, AuthenticationInfo subject)
       throws IOException {
     List<Revision> added = new ArrayList<>();
-    Optional<String> author =
-        Optional.ofNullable(subject)
-            .filter(user -> !AuthenticationInfo.isAnonymous(user))
-            .map(AuthenticationInfo::getUser);
+
     write(
         noteId,
         claim -> {
           try {
             storage
-                .checkpoint(noteId, claim, checkpointMsg, author)
+                .checkpoint(noteId, claim, checkpointMsg, author(subject))
                 .ifPresent(revision -> added.add(revision(revision)));
           } catch (IOException e) {
             throw new IOException(
@@ -265,6 +248,12 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
           }
         });
     return added.isEmpty() ? Revision.EMPTY : added.get(0);
+  }
+
+  private static Optional<String> author(AuthenticationInfo subject) {
+    return Optional.ofNullable(subject)
+        .filter(user -> !AuthenticationInfo.isAnonymous(user))
+        .map(AuthenticationInfo::getUser);
   }
 
   /** Call this before notes of the former storage are saved. */
@@ -281,11 +270,6 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     return storage.revisions(noteId).stream()
         .map(StoredRevision::getId)
         .collect(Collectors.toSet());
-  }
-
-  /** Adds a revision from the former storage or a backup to a note that is not saved yet. */
-  void importRevision(String noteId, StoredRevision name, Streamed text) throws IOException {
-    write(noteId, claim -> storage.importRevision(noteId, claim, name, text));
   }
 
   private static Revision revision(StoredRevision revision) {
@@ -343,34 +327,28 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
         });
   }
 
-  /** Saves a note of the former storage, and adds it to the tree. */
-  void importNote(Note note) throws IOException {
-    importText(note.getId(), note.getPath(), Streamed.of(text(note)));
+  /** Creates a note whose id this thread has claimed. */
+  void add(NewNote first, Note note) throws IOException {
+    addText(first, Streamed.of(text(note)));
   }
 
-  /** Saves a note of the copy, and adds it to the tree with its permissions, in one commit. */
-  void importNote(Note note, Permission permission) throws IOException {
-    List<Command> with = List.of(Schema.PERMISSIONS.put(note.getId(), permission.entry()));
-    write(
-        note.getId(),
-        claim ->
-            storage.importNote(note.getId(), claim, note.getPath(), Streamed.of(text(note)), with));
+  /** As {@link #add}, for a text in UTF-8 that is not parsed. */
+  void addText(NewNote first, Streamed text) throws IOException {
+    write(first.id(), claim -> storage.add(first, claim, text));
   }
 
-  /** As {@link #importNote}, for a text in UTF-8 that is not parsed. */
-  void importText(String noteId, String path, Streamed text) throws IOException {
-    write(noteId, claim -> storage.importNote(noteId, claim, path, text, List.of()));
-  }
-
-  /** As {@link #importNote}, for small notes without revisions that were claimed together. */
-  void importNotes(List<Note> notes) throws IOException {
-    Map<String, String> paths = new LinkedHashMap<>();
-    Map<String, byte[]> texts = new HashMap<>();
-    for (Note note : notes) {
-      paths.put(note.getId(), note.getPath());
-      texts.put(note.getId(), text(note));
+  /** See {@link OwnStorage#addAll}. The notes were claimed together. */
+  void addAll(Map<NewNote, Note> notes) throws IOException {
+    Map<NewNote, byte[]> texts = new LinkedHashMap<>();
+    for (Map.Entry<NewNote, Note> note : notes.entrySet()) {
+      texts.put(note.getKey(), text(note.getValue()));
     }
-    write(notes.get(0).getId(), claim -> storage.importNotes(claim, paths, texts));
+    write(notes.keySet().iterator().next().id(), claim -> storage.addAll(texts, claim));
+  }
+
+  /** See {@link OwnStorage#withCheckpoint}. */
+  NewNote withCheckpoint(NewNote note, String message, AuthenticationInfo user) {
+    return storage.withCheckpoint(note, message, author(user));
   }
 
   private void write(String noteId, NoteWriter.Write write) throws IOException {

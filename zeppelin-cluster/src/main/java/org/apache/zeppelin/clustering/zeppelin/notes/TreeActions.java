@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.TreeRefusal;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.TreeRefusedException;
+import org.apache.zeppelin.clustering.storage.NewNote;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -57,8 +57,11 @@ public final class TreeActions {
     /** Saves as Zeppelin does, so that schedule, jobs and search follow. */
     void save(Note note, AuthenticationInfo user) throws IOException;
 
-    /** Returns the commands that set the permissions of a user's new note. */
-    List<Command> firstPermissions(String session, String noteId, AuthenticationInfo user);
+    /** Returns the permissions of a note that the calling thread creates or clones. */
+    Permission firstPermission(AuthenticationInfo user);
+
+    /** Gives the storage what the first save of a draft commits. */
+    void addDraft(NewNote note) throws IOException;
 
     /** Returns the names that must own a note; empty if the user may change any note. */
     Optional<Set<String>> actor(AuthenticationInfo user);
@@ -77,29 +80,24 @@ public final class TreeActions {
     this.member = member;
   }
 
-  /** Adds a new note with its first permissions. Other servers list it after its first save. */
+  /** Adds a user's new note as a draft. Its first save creates it. */
   public void add(Note note, AuthenticationInfo user) throws IOException {
-    add(
-        note,
-        user,
-        session -> {
-          List<Command> first = new ArrayList<>(ParagraphUsers.ofNew(note.getId(), user));
-          first.addAll(member.firstPermissions(session, note.getId(), user));
-          return first;
-        });
+    NewNote first = new NewNote(note.getId(), note.getPath(), member.firstPermission(user).entry());
+    add(note, user, first.with(ParagraphUsers.ofNew(note.getId(), user)));
   }
 
-  /**
-   * Adds a new note with other permissions than the default ones.
-   *
-   * @param permissions gives the commands that set them, for the session of this server
-   */
-  public void add(Note note, AuthenticationInfo user, Function<String, List<Command>> permissions)
-      throws IOException {
+  /** The same, for a note with other permissions, or with a history. */
+  public void add(Note note, AuthenticationInfo user, NewNote first) throws IOException {
     String path = NoteTree.normal(note.getPath());
     StoragePath.requireNote(path);
     try {
-      tree.add(note.getId(), path, permissions, () -> local.add(note, user));
+      tree.add(
+          note.getId(),
+          path,
+          () -> {
+            member.addDraft(first);
+            local.add(note, user);
+          });
     } catch (TreeRefusedException e) {
       throw aboutNote(note.getId(), e);
     }

@@ -79,7 +79,7 @@ public class JobPagesTest {
   @Test
   public void listLeavesOutANoteThatWasRemovedAfterItsJobWasRead() throws IOException {
     InMemoryMetadata metadata = new InMemoryMetadata(OldFormats.TREE);
-    metadata.setOwners("kept", "ann");
+    metadata.addNote("kept", "/a");
     ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
     when(services.config()).thenReturn(Config.DEFAULTS);
     when(services.settings().zeppelin().isJobManagerEnabled()).thenReturn(true);

@@ -18,6 +18,7 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,7 @@ import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.storage.NewNote;
 import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
@@ -100,6 +102,7 @@ public class NoteImportTest {
 
   private final List<String> steps = new ArrayList<>();
 
+  private final Map<String, List<StoredRevision>> revisions = new TreeMap<>();
   private NoteImport imports;
 
   /** A server after its start, with a new session. */
@@ -110,10 +113,10 @@ public class NoteImportTest {
     when(storage.former()).thenReturn(former);
     when(former.list(any())).thenReturn(notes);
     when(former.get(anyString(), anyString(), any())).thenAnswer(call -> read(call.getArgument(0)));
-    doAnswer(answerVoid((Note note) -> save(note))).when(storage).importNote(any());
-    doAnswer(answerVoid((List<Note> all) -> all.forEach(this::save)))
+    doAnswer(answerVoid((NewNote first, Note note) -> save(first))).when(storage).add(any(), any());
+    doAnswer(answerVoid((Map<NewNote, Note> all) -> saveAll(all.keySet())))
         .when(storage)
-        .importNotes(any());
+        .addAll(any());
     String session = server + log.state().index();
     log.apply(List.of(Commands.open(session, server)));
     Servers servers = mock(Servers.class);
@@ -230,12 +233,21 @@ public class NoteImportTest {
     }
   }
 
-  private void save(Note note) {
-    if (note.getId().equals("deep")) {
+  private void saveAll(Collection<NewNote> all) throws IOException {
+    for (NewNote note : all) {
+      save(note);
+    }
+  }
+
+  private void save(NewNote note) throws IOException {
+    if (note.id().equals("deep")) {
       throw new StackOverflowError("on purpose");
     }
-    steps.add(note.getId());
-    log.apply(List.of(EntryCommands.found(note.getId(), 0, note.getPath())));
+    List<StoredRevision> staged = new ArrayList<>();
+    note.revisions().readInto((name, revised) -> stage(staged, name));
+    revisions.put(note.id(), staged);
+    steps.add(note.id());
+    log.apply(List.of(EntryCommands.found(note.id(), 0, note.path())));
   }
 
   @Test
@@ -306,8 +318,8 @@ public class NoteImportTest {
   @Test
   public void smallNotesWithoutRevisionsAreSavedTogether() throws IOException {
     assertTrue(succeeds(imports));
-    verify(storage).importNotes(argThat(together -> together.size() == 2));
-    verify(storage, times(0)).importNote(any());
+    verify(storage).addAll(argThat(together -> together.size() == 2));
+    verify(storage, times(0)).add(any(), any());
   }
 
   /** Only such a save takes over the history. Otherwise the next removal would replace it. */
@@ -317,15 +329,15 @@ public class NoteImportTest {
     ContentEntry text = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
     log.apply(List.of(Schema.REMOVED_NOTES.put("n1", new RemovedEntry("/one", rights, text, 0))));
     assertTrue(succeeds(imports));
-    verify(storage).importNote(argThat(note -> note.getId().equals("n1")));
-    verify(storage).importNotes(argThat(together -> together.size() == 1));
+    verify(storage).add(argThat(note -> note.id().equals("n1")), any());
+    verify(storage).addAll(argThat(together -> together.size() == 1));
   }
 
   @Test
   public void notesThatCannotBeSavedTogetherAreSavedOneByOne() throws IOException {
-    doThrow(new IOException("no answer")).when(storage).importNotes(any());
+    doThrow(new IOException("no answer")).when(storage).addAll(any());
     assertTrue(succeeds(imports));
-    verify(storage, times(2)).importNote(any());
+    verify(storage, times(2)).add(any(), any());
     assertEquals(2, log.state().notes().size());
   }
 
@@ -712,7 +724,7 @@ public class NoteImportTest {
     assertTrue(succeeds(imports));
     NoteImport.requireComplete(metadata);
     assertEquals(List.of("/one", "/two"), paths());
-    verify(storage, times(49)).importRevision(eq("n1"), any(), any());
+    assertEquals(49, revisions.get("n1").size());
     assertEquals(List.of("a commit", "a text"), report().lines());
   }
 
@@ -722,15 +734,12 @@ public class NoteImportTest {
     List<String> expected =
         versions.stream().map(GitHistory.Version::id).collect(Collectors.toList());
     notes.remove("n2");
-    List<String> stored = new ArrayList<>();
+
     when(history.versions("n1")).thenReturn(versions);
     when(history.revision(any()))
         .thenAnswer(
             call -> new StoredRevision().setId(((GitHistory.Version) call.getArgument(0)).id()));
-    when(storage.revisionIds("n1")).thenAnswer(call -> Set.copyOf(stored));
-    doAnswer(call -> importRevision(stored, call.getArgument(1)))
-        .when(storage)
-        .importRevision(eq("n1"), any(), any());
+
     meanwhile = () -> steps.add("claim");
 
     succeeds(imports);
@@ -740,18 +749,17 @@ public class NoteImportTest {
     succeeds(imports);
     expectedSteps.addAll(List.of("permissions [n1]", "claim", "n1"));
     assertEquals(expectedSteps, steps);
-    assertEquals(expected, stored);
+    assertEquals(expected, Lists.transform(revisions.get("n1"), StoredRevision::getId));
     NoteImport.requireComplete(metadata);
   }
 
   /** Fails once, after 70 revisions. */
-  private Object importRevision(List<String> stored, StoredRevision revision) throws IOException {
-    if (stored.size() == 70 && !interrupted) {
+  private void stage(List<StoredRevision> staged, StoredRevision revision) throws IOException {
+    if (staged.size() == 70 && !interrupted) {
       interrupted = true;
       throw new IOException("no majority");
     }
-    stored.add(revision.getId());
-    return null;
+    staged.add(revision);
   }
 
   /** This server was removed from the cluster meanwhile, and the others have no more notes. */

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -81,6 +82,7 @@ public class TreeActionsTest {
 
   @Before
   public void up() throws IOException {
+    when(member.firstPermission(any())).thenReturn(Permission.PUBLIC);
     Servers servers = mock(Servers.class);
     when(servers.reconciler()).thenReturn(new ManualReconciler().reconciler);
     when(servers.scheduleClock()).thenReturn(mock(ScheduleClock.class));
@@ -106,8 +108,7 @@ public class TreeActionsTest {
             "test",
             System::nanoTime);
     ClusterTree tree =
-        new ClusterTree(
-            metadata, servers, mock(Peers.class), follower, openNotes, retrying, MAX_NOTES);
+        new ClusterTree(metadata, servers, mock(Peers.class), follower, openNotes, MAX_NOTES);
     actions =
         new TreeActions(
             local,
