@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteLock;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.migration.StorageChange;
@@ -30,8 +31,8 @@ import org.apache.zeppelin.clustering.migration.StorageChange;
  *       storage</td></tr>
  *   <tr><td>{@link #ofCopiedFile}</td><td>a reload; the start of a cluster with a copy</td></tr>
  *   <tr><td>{@link #ofSecondText}</td><td>a note was changed here and in the copy</td></tr>
- *   <tr><td>{@link #byImport}</td><td>the command and the request {@code import}</td></tr>
- *   <tr><td>{@link #fromBackup}</td><td>{@code restore --only}; the import of a backup</td></tr>
+ *   <tr><td>{@link #ofFile}, {@link #ofStampedFile}</td><td>{@code import}; {@code restore --only}</td></tr>
+ *   <tr><td>{@link #ofRemoved}</td><td>an owner brings a removed note back</td></tr>
  * </table>
  *
  * <p>A removal writes {@code last-permission/} if a file or backup can show other permissions, or
@@ -41,14 +42,11 @@ import org.apache.zeppelin.clustering.migration.StorageChange;
 public final class FirstPermissions {
 
   /** Unlike {@link FormerPermissions#LOCKED}, no file that a server has kept replaces this. */
-  public static final Permission LOCKED =
-      FormerPermissions.LOCKED.with(
-          Kind.OWNERS, Set.of(FormerPermissions.NOBODY, "nobody: the note has come back"));
+  public static final Permission LOCKED = Permission.of(NoteLock.RETURNED.entry());
 
   /** The number of removed notes whose last permissions stay in the metadata. */
   static final int REMEMBERED = 20_000;
 
-  private static final String TEXT_OF = "nobody: another text of the note ";
   private static final int FORGOTTEN_TOGETHER = 200;
 
   private final MetadataView view;
@@ -98,15 +96,13 @@ public final class FirstPermissions {
 
   /** The lock of a second text of a note. An administrator's entry for that note ends it. */
   public static Permission lockedLike(String original) {
-    return LOCKED.with(Kind.OWNERS, Set.of(FormerPermissions.NOBODY, TEXT_OF + original));
+    return Permission.of(NoteLock.ofSecondText(original).entry());
   }
 
   /** The notes whose entries unlock this one, the preferred one first. */
   static List<String> unlockedBy(String noteId, Permission lock) {
     List<String> ids = new ArrayList<>(List.of(noteId));
-    lock.names(Kind.OWNERS).stream()
-        .filter(name -> name.startsWith(TEXT_OF))
-        .forEach(name -> ids.add(name.substring(TEXT_OF.length())));
+    lock.lock().flatMap(NoteLock::original).ifPresent(ids::add);
     return ids;
   }
 
@@ -161,7 +157,27 @@ public final class FirstPermissions {
 
   /** Without logins, a lock protects nothing. */
   private Permission withLogins(Permission permission) {
-    return hasLogins || !FormerPermissions.isLock(permission) ? permission : Permission.PUBLIC;
+    return hasLogins || permission.lock().isEmpty() ? permission : Permission.PUBLIC;
+  }
+
+  /**
+   * An administrator's file adds a note.
+   *
+   * @param asked by the request or the backup, or else those of a note that the user creates
+   */
+  public Permission ofFile(String noteId, String user, boolean isBackup, Permission asked) {
+    if (asked.equals(Permission.privateTo(user))) {
+      // This user has the file anyway, but not the history of a removed note.
+      return ofRemoved(noteId).orElse(asked);
+    }
+    return isBackup ? fromBackup(noteId, asked) : byImport(noteId, false, asked);
+  }
+
+  /** As {@link #ofFile}, for a file from the copy of this cluster or another one. */
+  public Permission ofStampedFile(String noteId, boolean isOwnStamp, Permission asked) {
+    return ofRemoved(noteId)
+        .filter(any -> isOwnStamp)
+        .orElseGet(() -> byImport(noteId, true, asked));
   }
 
   /**

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteLock;
 import org.apache.zeppelin.clustering.metadata.Schema;
 
 /**
@@ -27,15 +27,7 @@ public final class FormerPermissions {
   /** The file with which an administrator makes the locked notes public once. */
   public static final String MAKE_PUBLIC = "make-public";
 
-  /** In lower case, because Zeppelin can convert the names in its file. */
-  static final String NOBODY = "nobody: the file of permissions was not found";
-
-  public static final Permission LOCKED =
-      Permission.PUBLIC
-          .with(Kind.OWNERS, Set.of(NOBODY))
-          .with(Kind.READERS, Set.of(NOBODY))
-          .with(Kind.WRITERS, Set.of(NOBODY))
-          .with(Kind.RUNNERS, Set.of(NOBODY));
+  public static final Permission LOCKED = Permission.of(NoteLock.WITHOUT_FILE.entry());
 
   private static final Pattern EXAMPLE =
       Pattern.compile("/(Flink|Miscellaneous|Python|R|Spark|Zeppelin)( |%20)Tutorial/[^/]*");
@@ -56,12 +48,7 @@ public final class FormerPermissions {
   }
 
   private void add(String noteId, Permission permission) {
-    (isLock(permission) ? locked : recorded).put(noteId, permission);
-  }
-
-  /** Whether these are the permissions of a locked note. */
-  public static boolean isLock(Permission permission) {
-    return permission.names(Kind.OWNERS).contains(NOBODY);
+    (permission.lock().isPresent() ? locked : recorded).put(noteId, permission);
   }
 
   /** Returns whether every new installation of Zeppelin can have a note with this path. */
@@ -79,7 +66,7 @@ public final class FormerPermissions {
   /** Returns whether a note waits for its permissions. */
   public static boolean isLocked(MetadataView view, String noteId) {
     return view.row(Schema.PERMISSIONS, noteId)
-        .map(entry -> entry.value().getOwners().contains(NOBODY))
+        .map(entry -> NoteLock.of(entry.value().getOwners()).isPresent())
         .orElse(false);
   }
 

@@ -41,7 +41,7 @@ public final class LaterPermissions {
       Permission old = Permission.of(row.value());
       // A note that was removed since can have been private by then.
       Permission wanted = common(old, later.getOrDefault(row.id(), ownersOnly(old)));
-      if (!wanted.equals(old) && !FormerPermissions.isLock(old)) {
+      if (!wanted.equals(old) && old.lock().isEmpty()) {
         commands.add(Schema.PERMISSIONS.set(row.id(), row.version(), wanted.entry()));
       }
     }

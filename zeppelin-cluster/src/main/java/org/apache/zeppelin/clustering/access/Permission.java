@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.VersionReaders;
+import org.apache.zeppelin.clustering.metadata.NoteLock;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 
 /**
@@ -30,6 +32,7 @@ public final class Permission {
 
   private final Map<Kind, Set<String>> names;
   private final boolean known;
+  private final Optional<NoteLock> lock;
 
   private Permission(Map<Kind, Set<String>> names, boolean known) {
     this.names = new EnumMap<>(Kind.class);
@@ -37,6 +40,7 @@ public final class Permission {
       this.names.put(kind, Set.copyOf(names.getOrDefault(kind, Set.of())));
     }
     this.known = known;
+    this.lock = NoteLock.of(this.names.get(Kind.OWNERS));
   }
 
   /**
@@ -114,6 +118,11 @@ public final class Permission {
   /** True if the note loses its last owner. */
   public boolean disowns(Permission former) {
     return names(Kind.OWNERS).isEmpty() && !former.names(Kind.OWNERS).isEmpty();
+  }
+
+  /** Present if nobody may open the note until an administrator unlocks it. */
+  public Optional<NoteLock> lock() {
+    return lock;
   }
 
   /** False if everything is denied because this server cannot read the permissions. */

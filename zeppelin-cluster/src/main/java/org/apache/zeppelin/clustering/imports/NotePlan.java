@@ -15,7 +15,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.FirstPermissions;
-import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.imports.ImportRequest.Source;
@@ -167,7 +166,7 @@ public final class NotePlan {
               + id
               + ". Restore or purge that note first, or give the file another id");
     }
-    if (FormerPermissions.isLock(permission)) {
+    if (permission.lock().isPresent()) {
       warnings.add(LOCKED);
     }
     origin =
@@ -193,20 +192,9 @@ public final class NotePlan {
                 .permission
                 .filter(any -> !isFromCopy(request, facts))
                 .orElseGet(facts::defaultPermission);
-    if (isFromCopy(request, facts)) {
-      return facts
-          .returned()
-          .ofRemoved(id)
-          .filter(any -> facts.hasOwnStamp())
-          .orElseGet(() -> facts.returned().byImport(id, true, asked));
-    }
-    if (asked.equals(own)) {
-      // This user has the file anyway, but not the history of a removed note.
-      return facts.returned().ofRemoved(id).orElse(own);
-    }
-    return request.source.isBackup()
-        ? facts.returned().fromBackup(id, asked)
-        : facts.returned().byImport(id, false, asked);
+    return isFromCopy(request, facts)
+        ? facts.returned().ofStampedFile(id, facts.hasOwnStamp(), asked)
+        : facts.returned().ofFile(id, request.user, request.source.isBackup(), asked);
   }
 
   private static boolean isFromCopy(ImportRequest request, ImportFacts facts) {
@@ -350,7 +338,7 @@ public final class NotePlan {
   }
 
   private static String describe(Permission permission) {
-    if (FormerPermissions.isLock(permission)) {
+    if (permission.lock().isPresent()) {
       return "locked";
     }
     return Stream.of(Kind.values())

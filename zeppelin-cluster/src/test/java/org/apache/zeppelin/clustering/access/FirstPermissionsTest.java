@@ -154,7 +154,7 @@ public class FirstPermissionsTest {
   @Test
   public void theLockOfASecondTextNamesItsNote() {
     Permission lock = FirstPermissions.lockedLike("A");
-    assertTrue(FormerPermissions.isLock(lock));
+    assertTrue(lock.lock().isPresent());
     assertEquals(List.of("KEPT", "A"), FirstPermissions.unlockedBy("KEPT", lock));
     assertEquals(List.of("B"), FirstPermissions.unlockedBy("B", LOCKED));
   }

@@ -83,7 +83,7 @@ public final class UnlockFiles {
   public Optional<Permission> of(List<String> noteIds) {
     return noteIds.stream()
         .map(entries::get)
-        .filter(entry -> entry != null && !FormerPermissions.isLock(entry))
+        .filter(entry -> entry != null && entry.lock().isEmpty())
         .findFirst()
         .or(() -> Optional.of(Permission.PUBLIC).filter(any -> makePublic));
   }
