@@ -8,6 +8,7 @@ import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -161,7 +162,7 @@ public class KeptHistoryCases {
     assertEquals(List.of(), versions(purged));
   }
 
-  /** The note has left the removed ones at the crash, and is not in the list yet. */
+  /** The crash comes while the revisions are staged, so the note is still a removed one. */
   @Test
   public void aRestoreThatACrashHasEndedCanBeRepeated() throws Exception {
     String note = bob.note(2, "kept/restored", "%sample echo in the backup");
@@ -181,19 +182,22 @@ public class KeptHistoryCases {
     bob.delete(2, "/notebook/" + note);
     bob.awaitBody(1, "/cluster/removed", note);
 
+    File segments = SHARED.dir().resolve("n2/raft/notes/" + note).toFile();
+    Set<String> before = Set.of(segments.list());
     ProcessHandle server = ProcessHandle.of(bob.pid(2)).orElseThrow();
     FutureTask<Printed> first = new FutureTask<>(() -> restore(2, backup, note));
     new Thread(first).start();
     try {
       bob.await(
-          "the note has left the removed ones",
+          "the first revisions",
           60,
           10,
-          () -> bob.raw(1, "/cluster/removed"),
-          removed -> !removed.contains(note));
+          () -> Stream.of(segments.list()).filter(name -> !before.contains(name)).count(),
+          staged -> staged > 5);
       server.destroyForcibly();
       assertNotEquals(0, first.get().status);
       assertFalse(bob.notePaths(1).containsKey(note));
+      bob.awaitBody(1, "/cluster/removed", note);
       bob.await(
               "the second restore",
               () -> restore(1, backup, note),

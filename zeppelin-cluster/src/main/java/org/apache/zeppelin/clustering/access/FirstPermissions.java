@@ -14,8 +14,10 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteLock;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.migration.OldNoteParts;
 import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
@@ -133,11 +135,11 @@ public final class FirstPermissions {
 
   /** As {@link #atReload}, for a file in the copy whose note is not in the tree. */
   public Permission ofCopiedFile(String noteId, FormerPermissions file, boolean hadPermissions) {
-    if (mayBeLeftBehind(noteId)) {
-      // The permissions that wait for the repaired file are not those of any other file.
-      return withLogins(hadPermissions ? LOCKED : ofPresent(noteId).orElseThrow());
-    }
-    return withLogins(afterCrash(noteId, atReload(noteId, file, hadPermissions)));
+    // The permissions that wait for a repaired file are not those of any other file.
+    return withLogins(
+        ofAwaited(noteId)
+            .map(awaited -> of(noteId, hadPermissions, awaited))
+            .orElseGet(() -> atReload(noteId, file, hadPermissions)));
   }
 
   /**
@@ -148,7 +150,7 @@ public final class FirstPermissions {
   public Permission ofSecondText(String noteId, String original, boolean locked) {
     Permission ofOriginal = ofPresent(original).filter(any -> !locked).orElse(lockedLike(original));
     // The same text gets the same id, so this can be a removed note that began with it.
-    return withLogins(afterCrash(noteId, ofRemoved(noteId).orElse(ofOriginal)));
+    return withLogins(ofRemoved(noteId).orElse(ofOriginal));
   }
 
   private Optional<Permission> ofPresent(String noteId) {
@@ -204,24 +206,11 @@ public final class FirstPermissions {
         .map(note -> Permission.of(note.getPermission()));
   }
 
-  /**
-   * A restore that a crash has ended can have left history, which the next file gets. If that file
-   * has other permissions, they could open the history, and the former ones could open the file.
-   */
-  public Permission afterCrash(String noteId, Permission ofFile) {
-    boolean differ =
-        view.has(Schema.CONTENTS, noteId)
-            && view.value(Schema.PERMISSIONS, noteId)
-                .filter(left -> Permission.of(left).equals(ofFile))
-                .isEmpty();
-    return hasLogins && differ ? LOCKED : ofFile;
-  }
-
-  /** True if the note has nothing but permissions, which can be from the first import. */
-  public boolean mayBeLeftBehind(String noteId) {
-    long imported = view.version(Schema.NOTE_STORE);
-    return view.row(Schema.PERMISSIONS, noteId).filter(row -> row.epoch() < imported).isPresent()
-        && !view.has(Schema.CONTENTS, noteId);
+  /** The permissions of a note that the first import has not brought yet. */
+  public Optional<Permission> ofAwaited(String noteId) {
+    return NoteRows.permission(view, noteId)
+        .filter(any -> !view.has(Schema.PATHS, noteId) && !OldNoteParts.areOfDraft(view, noteId))
+        .map(row -> Permission.of(row.value()));
   }
 
   /** Removes some of the oldest records. Returns false if more are to be removed. Blocks. */

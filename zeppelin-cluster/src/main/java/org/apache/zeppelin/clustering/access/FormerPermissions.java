@@ -4,13 +4,15 @@ package org.apache.zeppelin.clustering.access;
 import com.google.common.collect.Maps;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteLock;
-import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 
 /**
  * Decides which permissions the notes get that are older than the cluster. Zeppelin makes a note
@@ -56,16 +58,17 @@ public final class FormerPermissions {
     return EXAMPLE.matcher(path).matches();
   }
 
-  /** Counts the notes that wait for their permissions. */
-  public static long lockedNotes(MetadataView view) {
-    return view.versions(Schema.PERMISSIONS).keySet().stream()
+  /** The notes that wait for their permissions. */
+  public static List<String> lockedNotes(MetadataView view) {
+    return NoteRows.WITH_PERMISSIONS.stream()
+        .flatMap(table -> view.versions(table).keySet().stream())
         .filter(noteId -> isLocked(view, noteId))
-        .count();
+        .collect(Collectors.toList());
   }
 
   /** Returns whether a note waits for its permissions. */
   public static boolean isLocked(MetadataView view, String noteId) {
-    return view.row(Schema.PERMISSIONS, noteId)
+    return NoteRows.permission(view, noteId)
         .map(entry -> NoteLock.of(entry.value().getOwners()).isPresent())
         .orElse(false);
   }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Row;
-import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 
@@ -31,7 +31,8 @@ public final class LaterPermissions {
    */
   public static List<Command> revoke(MetadataView view, Map<String, Permission> later)
       throws IOException {
-    List<Row<PermissionEntry>> rows = view.rows(Schema.PERMISSIONS);
+    List<Row<PermissionEntry>> rows = new ArrayList<>();
+    NoteRows.WITH_PERMISSIONS.forEach(table -> rows.addAll(view.rows(table)));
     if (!rows.isEmpty() && rows.stream().noneMatch(row -> later.containsKey(row.id()))) {
       throw new IOException(
           "Nothing was changed. The file of permissions has none of the notes of this server");
@@ -42,7 +43,8 @@ public final class LaterPermissions {
       // A note that was removed since can have been private by then.
       Permission wanted = common(old, later.getOrDefault(row.id(), ownersOnly(old)));
       if (!wanted.equals(old) && old.lock().isEmpty()) {
-        commands.add(Schema.PERMISSIONS.set(row.id(), row.version(), wanted.entry()));
+        commands.add(
+            NoteRows.permissionTable(view, row.id()).set(row.id(), row.version(), wanted.entry()));
       }
     }
     return commands;

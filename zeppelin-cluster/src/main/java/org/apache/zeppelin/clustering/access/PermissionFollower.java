@@ -7,8 +7,11 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Table;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
 
@@ -66,7 +69,7 @@ public final class PermissionFollower implements AutoCloseable {
   }
 
   public void start() {
-    copies.onRows(Schema.COPY_REMOVED).onRows(Schema.PERMISSIONS);
+    copies.onRows(Schema.COPY_REMOVED).onRows(Schema.PERMISSIONS).onRows(Schema.AWAITED_NOTES);
   }
 
   /**
@@ -76,7 +79,7 @@ public final class PermissionFollower implements AutoCloseable {
    */
   public synchronized void flush(boolean doubted) throws IOException {
     MetadataView view = metadata.local();
-    for (Table<?> table : List.of(Schema.PERMISSIONS, Schema.COPY_REMOVED)) {
+    for (Table<?> table : List.of(Schema.PERMISSIONS, Schema.AWAITED_NOTES, Schema.COPY_REMOVED)) {
       for (String noteId : view.changedSince(flushed, table)) {
         copy(noteId);
       }
@@ -90,13 +93,14 @@ public final class PermissionFollower implements AutoCloseable {
 
   private synchronized boolean copy(String noteId) throws IOException {
     MetadataView view = metadata.local();
-    if (!view.has(Schema.PERMISSIONS, noteId) && view.has(Schema.COPIED, noteId)) {
+    Optional<Row<PermissionEntry>> permission = NoteRows.permission(view, noteId);
+    if (permission.isEmpty() && view.has(Schema.COPIED, noteId)) {
       // The remote storage still has the removed note. Without permissions, its file is public.
       return false;
     }
     local.follow(
         noteId,
-        view.row(Schema.PERMISSIONS, noteId)
+        permission
             .map(e -> Permission.of(e.value()))
             .or(() -> Optional.of(FirstPermissions.LOCKED).filter(any -> !isGone(view, noteId))));
     if (!isShownWithPath(noteId)) {

@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
@@ -56,15 +57,16 @@ public final class PermissionImport {
       Map<String, Permission> batch = new LinkedHashMap<>();
       for (String noteId : noteIds) {
 
-        if (!listed.has(Schema.PERMISSIONS, noteId) && !view.has(Schema.PERMISSIONS, noteId)) {
+        if (NoteRows.permission(listed, noteId).isEmpty()
+            && NoteRows.permission(view, noteId).isEmpty()) {
           batch.put(noteId, before.apply(noteId));
         }
         if (batch.size() == BATCH) {
-          commit(batch);
+          commit(listed, batch);
           batch.clear();
         }
       }
-      commit(batch);
+      commit(listed, batch);
     } catch (MetadataException e) {
       throw new IOException(
           "Permissions cannot be imported from this server's Zeppelin: " + e.getMessage(), e);
@@ -117,14 +119,14 @@ public final class PermissionImport {
       List<String> different = new ArrayList<>();
       List<Command> batch = new ArrayList<>();
       for (String noteId : noteIds) {
-        Optional<Row<PermissionEntry>> entry = view.row(Schema.PERMISSIONS, noteId);
+        Optional<Row<PermissionEntry>> entry = NoteRows.permission(view, noteId);
         Optional<Permission> present = entry.map(e -> Permission.of(e.value()));
         if (present.filter(FormerPermissions.LOCKED::equals).isPresent()) {
           former
               .recorded(noteId)
               // Release 0.4.0 has locked the notes that came back in this way.
               .filter(any -> !view.has(Schema.COPY_REMOVED, noteId))
-              .map(p -> AccessCommands.permission(servers.requireSession(), noteId, entry, p))
+              .map(p -> AccessCommands.replace(servers.requireSession(), view, noteId, p))
               .ifPresent(batch::addAll);
         } else if (present.isPresent()
             && former.recorded(noteId).filter(p -> !p.equals(present.get())).isPresent()) {
@@ -150,15 +152,12 @@ public final class PermissionImport {
   public void unlockAll(Function<List<String>, Optional<Permission>> supplied) throws IOException {
     MetadataView view = metadata.latest();
     List<List<Command>> changes = new ArrayList<>();
-    for (String noteId : view.versions(Schema.PERMISSIONS).keySet()) {
-      if (FormerPermissions.isLocked(view, noteId)) {
-        Optional<Row<PermissionEntry>> entry = view.row(Schema.PERMISSIONS, noteId);
-        Permission lock = Permission.of(entry.orElseThrow().value());
-        supplied
-            .apply(FirstPermissions.unlockedBy(noteId, lock))
-            .map(p -> AccessCommands.permission(servers.requireSession(), noteId, entry, p))
-            .ifPresent(changes::add);
-      }
+    for (String noteId : FormerPermissions.lockedNotes(view)) {
+      Permission lock = Permission.of(NoteRows.permission(view, noteId).orElseThrow().value());
+      supplied
+          .apply(FirstPermissions.unlockedBy(noteId, lock))
+          .map(p -> AccessCommands.replace(servers.requireSession(), view, noteId, p))
+          .ifPresent(changes::add);
     }
     for (List<List<Command>> batch : Lists.partition(changes, BATCH / 2)) {
       replace(Lists.newArrayList(Iterables.concat(batch)));
@@ -169,12 +168,11 @@ public final class PermissionImport {
   /** Locks a public note that is not in the tree yet. */
   public void lock(String noteId) throws IOException {
     MetadataView view = metadata.latest();
-    Optional<Row<PermissionEntry>> entry = view.row(Schema.PERMISSIONS, noteId);
+    Optional<Row<PermissionEntry>> entry = NoteRows.permission(view, noteId);
     if (view.notes().path(noteId).isEmpty()
         && entry.filter(e -> Permission.of(e.value()).equals(Permission.PUBLIC)).isPresent()) {
       replace(
-          AccessCommands.permission(
-              servers.requireSession(), noteId, entry, FormerPermissions.LOCKED));
+          AccessCommands.replace(servers.requireSession(), view, noteId, FormerPermissions.LOCKED));
     }
   }
 
@@ -187,17 +185,18 @@ public final class PermissionImport {
     }
   }
 
-  private void commit(Map<String, Permission> batch) throws IOException {
+  private void commit(MetadataView listed, Map<String, Permission> batch) throws IOException {
     if (batch.isEmpty()) {
       return;
     }
     Result result =
-        Blocking.await(metadata.commit(AccessCommands.first(servers.requireSession(), batch)));
+        Blocking.await(
+            metadata.commit(AccessCommands.first(servers.requireSession(), listed, batch)));
     if (result.getCode() == ResultCode.OK) {
       LOGGER.info("Permissions imported from this server's Zeppelin notes={}", batch.size());
     } else if (result.getCode() == ResultCode.CONFLICT && batch.size() > 1) {
       for (Map.Entry<String, Permission> each : new ArrayList<>(batch.entrySet())) {
-        commit(Map.of(each.getKey(), each.getValue()));
+        commit(listed, Map.of(each.getKey(), each.getValue()));
       }
     } else if (result.getCode() != ResultCode.CONFLICT) {
       throw new IOException(

@@ -145,7 +145,7 @@ public final class NotePlan {
           "Another request has begun to add the note " + id + ". Try again in a minute");
     }
     parts.put("path", path + freePath(request, facts));
-    if (facts.returned().mayBeLeftBehind(id)) {
+    if (facts.returned().ofAwaited(id).isPresent()) {
       // The note would never get its revisions.
       throw new IllegalArgumentException(
           "The cluster has permissions of a former note "
@@ -154,7 +154,7 @@ public final class NotePlan {
               + " Otherwise give this file another id");
     }
     result = Result.ADDED;
-    permission = facts.returned().afterCrash(id, firstPermission(request, facts));
+    permission = firstPermission(request, facts);
     if (facts
         .returned()
         .ofRemoved(id)

@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -76,7 +77,7 @@ public final class HomeEntries {
 
   /** The name of the entry for the machine that has brought the note. */
   static Optional<String> origin(MetadataView view, String noteId) {
-    long created = view.row(Schema.PERMISSIONS, noteId).map(Row::epoch).orElse(Long.MAX_VALUE);
+    long created = NoteRows.permission(view, noteId).map(Row::epoch).orElse(Long.MAX_VALUE);
     List<String> newer = broughtAfter(view, created);
     return Stream.of(machines(view, ORIGIN + noteId), machines(view, ORIGIN), newer)
         .flatMap(List::stream)
@@ -132,7 +133,7 @@ public final class HomeEntries {
     Set<String> names = new LinkedHashSet<>(List.of(Scopes.SHARED));
     names.addAll(users);
     for (String noteId : noteIds) {
-      view.row(Schema.PERMISSIONS, noteId).ifPresent(entry -> names.addAll(users(entry.value())));
+      NoteRows.permission(view, noteId).ifPresent(entry -> names.addAll(users(entry.value())));
     }
     names.add(BROUGHT + machine);
     List<String> earlier = ofBroughtNotes(view);

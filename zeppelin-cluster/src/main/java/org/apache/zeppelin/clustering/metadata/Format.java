@@ -42,6 +42,11 @@ public final class Format {
     return number >= SAFE_DEFAULTS;
   }
 
+  /** Whether the state machine refuses a part of a note without the note. */
+  public boolean keepsNotesWhole() {
+    return number >= REAL_FILES;
+  }
+
   /** Whether a version of a note may name its readers. */
   public boolean recordsVersionReaders() {
     return number >= SAFE_DEFAULTS;

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 
 /**
@@ -20,18 +21,23 @@ public final class NoteRemoval {
   private NoteRemoval() {}
 
   /**
-   * A note exists while it has permissions, and no row in {@link Schema#REMOVALS}.
+   * A note exists while it is in the tree, or is awaited. The state machine keeps its permissions
+   * for just that time, except with a shared storage, where a row in {@link Schema#REMOVALS} ends
+   * it earlier.
    *
    * @param stored whether the state has a raw key
    */
   public static boolean exists(String noteId, Predicate<String> stored) {
-    return stored.test(Schema.PERMISSIONS.key(noteId)) && !stored.test(Schema.REMOVALS.key(noteId));
+    return NoteRows.WITH_PERMISSIONS.stream().anyMatch(table -> stored.test(table.key(noteId)))
+        && !stored.test(Schema.REMOVALS.key(noteId));
   }
 
   /** Returns the note whose {@link #exists existence} depends on a raw key, if there is one. */
   public static Optional<String> noteOf(String key) {
-    Table<?> table = Schema.REMOVALS.hasKey(key) ? Schema.REMOVALS : Schema.PERMISSIONS;
-    return table.hasKey(key) ? Optional.of(table.id(key)) : Optional.empty();
+    return Stream.of(Schema.PERMISSIONS, Schema.AWAITED_NOTES, Schema.REMOVALS)
+        .filter(table -> table.hasKey(key))
+        .map(table -> table.id(key))
+        .findFirst();
   }
 
   /**

@@ -330,6 +330,14 @@ public final class Schema {
           .writtenBy("access", "storage", "migration")
           .about("who may do what with a note");
 
+  public static final Table<PermissionEntry> AWAITED_NOTES =
+      table("awaited/<note>", struct(PermissionEntry.class))
+          .since(Format.REAL_FILES)
+          .isPartOfNote()
+          .backup(DROPPED)
+          .onRename(RenameRule.kept())
+          .writtenBy("access", "migration")
+          .about("the permissions of a note that the first import has not brought yet");
   public static final Table<PermissionEntry> LAST_PERMISSIONS =
       table("last-permission/<note>", struct(PermissionEntry.class))
           .backup(CARRIED)

@@ -41,6 +41,9 @@ public final class OldTree {
     void put(String key, EntryValue value);
 
     void delete(String key);
+
+    /** Gives an entry another key, and keeps its epoch. Does nothing if there is none. */
+    void rename(String key, String newKey);
   }
 
   /** Before {@link OldFormats#LINEAGE}, these rows outlast the removal of their note. */

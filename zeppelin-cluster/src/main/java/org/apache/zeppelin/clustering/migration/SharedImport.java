@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
@@ -152,10 +153,13 @@ public final class SharedImport {
         source.prefer(noteId, note.getValue());
       }
       // A file such as "Plan_2A94M5J1Z (1).zpln" gets a new id, and must not become public.
-      Optional<Row<PermissionEntry>> permission = view.row(Schema.PERMISSIONS, note.getKey());
-      if (permission.isPresent() && view.version(Schema.PERMISSIONS, noteId) == 0) {
+      Optional<Row<PermissionEntry>> permission = NoteRows.permission(view, note.getKey());
+      if (permission.isPresent() && NoteRows.permission(view, noteId).isEmpty()) {
         Blocking.await(
-            metadata.commit(List.of(Schema.PERMISSIONS.set(noteId, 0, permission.get().value()))));
+            metadata.commit(
+                List.of(
+                    NoteRows.permissionTable(view, noteId)
+                        .set(noteId, 0, permission.get().value()))));
       }
     }
     return awaited;

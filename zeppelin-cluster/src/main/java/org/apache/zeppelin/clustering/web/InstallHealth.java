@@ -14,7 +14,7 @@ import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.install.PublishedLines;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 
@@ -36,7 +36,8 @@ final class InstallHealth {
    */
   synchronized List<Statement> of(MetadataView view, Map<String, String> names) {
     List<Statement> statements = new ArrayList<>();
-    Set<String> changed = view.changedSince(seen, Schema.PERMISSIONS);
+    Set<String> changed = new HashSet<>();
+    NoteRows.WITH_PERMISSIONS.forEach(table -> changed.addAll(view.changedSince(seen, table)));
     changed.forEach(lockedNotes::remove);
     changed.stream().filter(id -> FormerPermissions.isLocked(view, id)).forEach(lockedNotes::add);
     seen = view;

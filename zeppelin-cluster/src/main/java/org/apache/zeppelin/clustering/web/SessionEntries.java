@@ -75,7 +75,7 @@ public final class SessionEntries {
 
   /** Returns false if the note of the session was removed. */
   boolean hasNote(Row<ClientSessionEntry> session) {
-    return view().has(Schema.PERMISSIONS, session.value().getNoteId());
+    return view().hasNote(session.value().getNoteId());
   }
 
   void remove(Row<ClientSessionEntry> session) {

@@ -233,7 +233,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   private void unlockFormerNotes() throws IOException {
     Optional<Path> formerDirectory = services.settings().storage().formerDirectory();
     if (formerDirectory.isPresent()
-        && FormerPermissions.lockedNotes(services.metadata().local()) > 0) {
+        && !FormerPermissions.lockedNotes(services.metadata().local()).isEmpty()) {
       List<String> noteIds =
           new NotebookDirectory(formerDirectory.get())
               .byId().keySet().stream()

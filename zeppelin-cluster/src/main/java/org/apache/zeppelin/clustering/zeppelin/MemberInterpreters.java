@@ -240,7 +240,7 @@ final class MemberInterpreters implements AutoCloseable {
                     cluster.processes()::running,
                     gateways.logins::roles,
                     permissions::mayRun,
-                    noteId -> services.metadata().local().has(Schema.PERMISSIONS, noteId)),
+                    noteId -> services.metadata().local().hasNote(noteId)),
                 System::nanoTime),
             values,
             variables,

@@ -59,7 +59,6 @@ public class AllowedNotesTest {
     metadata.apply(EntryCommands.found("1", 0, "/x"));
     metadata.apply(
         new TreeCommand(TreeStep.DRAFT, "2").setPath("/y").setSession(InMemoryMetadata.SESSION));
-    metadata.setOwners("2", "ann");
     assertEquals(List.of(), list(noteId -> true));
   }
 

@@ -39,8 +39,9 @@ public class FirstPermissionsTest {
   private InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
 
   private void create(String noteId, Permission permission) {
-    permit(noteId, permission);
-    metadata.apply(EntryCommands.found(noteId, 0, "/" + noteId));
+    metadata.apply(
+        EntryCommands.found(noteId, 0, "/" + noteId),
+        Schema.PERMISSIONS.put(noteId, permission.entry()));
   }
 
   private void permit(String noteId, Permission permission) {
@@ -143,6 +144,14 @@ public class FirstPermissionsTest {
     metadata.apply(Commands.put(Keys.STORAGE_LISTED, EntryValue.lock(new LockEntry("a", ""))));
     assertEquals(LOCKED, returned().atImport("a", file, PUBLIC));
     assertEquals(PUBLIC, returned().atImport("new", file, PUBLIC));
+  }
+
+  @Test
+  public void thePermissionsOfAnAwaitedNoteOpenNoPrivateFile() {
+    metadata.apply(Schema.AWAITED_NOTES.put("a", OPEN.entry()));
+
+    assertEquals(OPEN, returned().ofCopiedFile("a", NO_FILE, false));
+    assertEquals(LOCKED, returned().ofCopiedFile("a", NO_FILE, true));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Schema;
@@ -29,7 +30,8 @@ public class LaterPermissionsTest {
   }
 
   private Permission after(Permission old, Map<String, Permission> later) throws IOException {
-    metadata.apply(Schema.PERMISSIONS.put("note", old.entry()));
+    metadata.apply(
+        EntryCommands.found("note", 0, "/note"), Schema.PERMISSIONS.put("note", old.entry()));
     metadata.apply(LaterPermissions.revoke(metadata.local(), later).toArray(new Command[0]));
     return Permission.of(metadata.local().value(Schema.PERMISSIONS, "note").orElseThrow());
   }

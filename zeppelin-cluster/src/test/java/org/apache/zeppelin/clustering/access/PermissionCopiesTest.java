@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.junit.Test;
@@ -61,8 +62,8 @@ public class PermissionCopiesTest extends PermissionServers {
     importTo(1).run(nodes.get(1).metadata.local(), all, id -> readers(ANNS, id));
     importTo(2).run(nodes.get(2).metadata.local(), all, id -> Permission.PUBLIC);
     assertEquals(Optional.of(ANNS), permissions.get(2).of("made"));
-    assertEquals(Optional.of(readers(ANNS, "old0")), permissions.get(2).of("old0"));
-    assertEquals(Optional.of(readers(ANNS, "old449")), permissions.get(0).of("old449"));
+    assertEquals(Optional.of(readers(ANNS, "old0")), awaited("old0"));
+    assertEquals(Optional.of(readers(ANNS, "old449")), awaited("old449"));
   }
 
   /** A server that starts needs seconds between its list of notes and their permissions. */
@@ -74,7 +75,7 @@ public class PermissionCopiesTest extends PermissionServers {
     nodes.get(1).metadata.latest();
     importTo(1).run(listed, List.of("removed", "old"), id -> Permission.PUBLIC);
     assertEquals(Optional.empty(), permissions.get(2).of("removed"));
-    assertEquals(Optional.of(Permission.PUBLIC), permissions.get(2).of("old"));
+    assertEquals(Optional.of(Permission.PUBLIC), awaited("old"));
   }
 
   @Test
@@ -88,13 +89,18 @@ public class PermissionCopiesTest extends PermissionServers {
         .unlock(
             locks.keySet(),
             new FormerPermissions(Maps.toMap(locks.keySet(), id -> older), Map.of()));
-    assertEquals(Optional.of(older), permissions.get(0).of("waiting"));
-    assertEquals(Optional.of(FirstPermissions.LOCKED), permissions.get(0).of("back"));
+    assertEquals(Optional.of(older), awaited("waiting"));
+    assertEquals(Optional.of(FirstPermissions.LOCKED), awaited("back"));
 
     importTo(0).unlockAll(id -> Optional.of(Permission.PUBLIC));
-    assertEquals(Optional.of(Permission.PUBLIC), permissions.get(0).of("back"));
-    assertEquals(Optional.of(older), permissions.get(0).of("waiting"));
-    assertEquals(Optional.of(ANNS), permissions.get(0).of("own"));
+    assertEquals(Optional.of(Permission.PUBLIC), awaited("back"));
+    assertEquals(Optional.of(older), awaited("waiting"));
+    assertEquals(Optional.of(ANNS), awaited("own"));
+  }
+
+  private Optional<Permission> awaited(String noteId) {
+    assertEquals("no user has a right yet", Optional.empty(), permissions.get(2).of(noteId));
+    return nodes.get(2).metadata.latest().value(Schema.AWAITED_NOTES, noteId).map(Permission::of);
   }
 
   private PermissionImport importTo(int server) {

@@ -30,6 +30,7 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
@@ -289,33 +290,23 @@ public class NotePlanTest {
     assertEquals(Set.of(true, false), seen);
   }
 
+  /** While a cluster is upgraded, it can have what a crash of release 0.6.0 has left. */
   @Test
-  public void anUnfinishedImportOpensNeitherItsHistoryNorTheNextFile() throws IOException {
-    ContentEntry history = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
-    List<List<String>> names = List.of(List.of(), List.of("ann"), List.of("dora"));
-    Set<Boolean> seen = new HashSet<>();
+  public void anUnfinishedImportDoesNotOpenTheNextFile() throws IOException {
     Random random = new Random(1);
     for (int round = 0; round < 300; round++) {
       Trial trial = new Trial(new TreeMap<>(), random);
       if (!trial.request.id.isEmpty()) {
         NotePlan without = NotePlan.of(trial.request, trial);
-        List<String> allowed = names.get(round % names.size());
-        PermissionEntry left = new PermissionEntry(allowed, allowed, allowed, allowed);
-        InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
-        metadata.apply(Schema.PERMISSIONS.put(without.id(), left));
+        InMemoryMetadata metadata = new InMemoryMetadata(Format.SAFE_DEFAULTS);
+        metadata.apply(Schema.NOTE_STORE.set(0, new StoreEntry("store", List.of("a"))));
+        metadata.apply(
+            Schema.PERMISSIONS.put(without.id(), Permission.PUBLIC.entry()),
+            Schema.OPENED_NOTES.put(without.id(), Flag.SET));
         trial.view = metadata.local();
         assertEquals(without.permission(), NotePlan.of(trial.request, trial).permission());
-
-        metadata.apply(Schema.CONTENTS.put(without.id(), history));
-        trial.view = metadata.local();
-        boolean same = without.permission().equals(Permission.of(left));
-        seen.add(same);
-        assertEquals(
-            same ? without.permission() : FirstPermissions.LOCKED,
-            NotePlan.of(trial.request, trial).permission());
       }
     }
-    assertEquals(Set.of(true, false), seen);
   }
 
   /** Its revisions come only with the repair of its own file. */
@@ -324,7 +315,7 @@ public class NotePlanTest {
     InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
     List<String> dora = List.of("dora");
     for (String id : IDS) {
-      metadata.apply(Schema.PERMISSIONS.put(id, new PermissionEntry(dora, dora, dora, dora)));
+      metadata.apply(Schema.AWAITED_NOTES.put(id, new PermissionEntry(dora, dora, dora, dora)));
     }
     metadata.apply(Schema.NOTE_STORE.set(0, new StoreEntry("store", List.of("a"))));
     Random random = new Random(1);

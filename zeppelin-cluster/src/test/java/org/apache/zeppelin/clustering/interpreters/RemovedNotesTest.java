@@ -10,6 +10,7 @@ import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.junit.Before;
@@ -31,7 +32,7 @@ public class RemovedNotesTest extends ProcessServers {
 
   private void create(String note) {
     Command put = Commands.put(Keys.permission(note), Commands.everybody());
-    nodes.get(0).metadata.commit(List.of(put)).join();
+    nodes.get(0).metadata.commit(List.of(put, EntryCommands.found(note, 0, "/" + note))).join();
   }
 
   private RunningProcess find(int node, String group, String note) throws Exception {

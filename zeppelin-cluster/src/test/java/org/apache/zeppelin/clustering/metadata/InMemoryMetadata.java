@@ -11,11 +11,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -89,10 +87,16 @@ public final class InMemoryMetadata implements Metadata {
     setOwners(noteId);
   }
 
+  /** Adds the note to the tree if the format requires that. */
   public void setOwners(String noteId, String... owners) {
     PermissionEntry permission =
-        new PermissionEntry(List.of(), List.of(), List.of(), List.of()).setOwners(List.of(owners));
-    apply(Commands.put(Keys.permission(noteId), EntryValue.permission(permission)));
+        new PermissionEntry(List.of(owners), List.of(), List.of(), List.of());
+    Command put = Schema.PERMISSIONS.put(noteId, permission);
+    if (state.format().keepsNotesWhole() && !state.has(Schema.PATHS, noteId)) {
+      apply(EntryCommands.found(noteId, 0, "/" + noteId), put);
+    } else {
+      apply(put);
+    }
   }
 
   /** The paths of all notes, by id. */

@@ -543,7 +543,7 @@ public class RunCoordinatorTest {
     metadata
         .commit(
             List.of(
-                Schema.PERMISSIONS.put(note, everybody),
+                Schema.AWAITED_NOTES.put(note, everybody),
                 Schema.FILES.put(note, new FileEntry(List.of("/x")))))
         .get();
     NODES.forEach(node -> node.metadata.latest());

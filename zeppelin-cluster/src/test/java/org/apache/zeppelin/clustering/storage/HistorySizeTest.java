@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -18,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -110,7 +112,12 @@ public class HistorySizeTest {
     for (int first = 0; first < NOTES; first += 5_000) {
       note.metadata.apply(
           IntStream.range(first, first + 5_000)
-              .mapToObj(id -> Schema.CONTENTS.put("N" + id, pointer))
+              .boxed()
+              .flatMap(
+                  id ->
+                      Stream.of(
+                          Schema.PATHS.put("N" + id, new PathEntry("/" + id)),
+                          Schema.CONTENTS.put("N" + id, pointer)))
               .toArray(Command[]::new));
     }
     System.gc();

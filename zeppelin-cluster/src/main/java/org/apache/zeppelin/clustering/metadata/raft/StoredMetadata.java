@@ -74,6 +74,11 @@ public final class StoredMetadata {
    */
   public static StoredMetadata read(Path directory) throws IOException {
     requireStopped(directory);
+    return readSoFar(directory);
+  }
+
+  /** As {@link #read}, also while the server runs. The result is the state at some log index. */
+  public static StoredMetadata readSoFar(Path directory) throws IOException {
     List<Path> groups = list(directory.resolve("raft"));
     groups.removeIf(group -> !Files.isDirectory(group.resolve("current")));
     if (groups.size() != 1) {

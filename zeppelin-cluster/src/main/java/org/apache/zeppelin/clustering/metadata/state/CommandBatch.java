@@ -3,10 +3,12 @@ package org.apache.zeppelin.clustering.metadata.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.NoteRemoval;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
@@ -36,6 +38,7 @@ final class CommandBatch {
   private final long timeMillis;
   private final List<StateChange> changes = new ArrayList<>();
   private final Set<String> possiblyRemoved = new TreeSet<>();
+  private final Set<String> changedNotes = new TreeSet<>();
   private final Result success;
   private Format format;
   private EntryTable entries;
@@ -57,10 +60,17 @@ final class CommandBatch {
    * object are valid only if the result is OK.
    */
   Result run(List<Command> commands) {
+    boolean keepsNotesWhole = format.keepsNotesWhole();
     for (int i = 0; i < commands.size(); i++) {
       Result failure = run(LockRecords.command(commands.get(i)));
       if (failure != null) {
         return failure.setFailedCommand(i);
+      }
+    }
+    for (String noteId : keepsNotesWhole ? changedNotes : Set.<String>of()) {
+      Optional<String> stray = NoteRows.strayPart(noteId, key -> entries.get(key) != null);
+      if (stray.isPresent()) {
+        return new Result(ResultCode.REFUSED, index).setMessage(stray.get());
       }
     }
     changes.addAll(StateDiff.removals(index, entriesBefore, entries, possiblyRemoved));
@@ -156,10 +166,32 @@ final class CommandBatch {
     if (session != null) {
       after.setSession(session);
     }
+    store(before, after);
+    return null;
+  }
+
+  /**
+   * Gives an entry without a session another key, and keeps its epoch. Does nothing if there is
+   * none.
+   */
+  void rename(String key, String newKey) {
+    Entry entry = entries.get(key);
+    if (entry != null) {
+      delete(key);
+      delete(newKey);
+      store(null, entry.deepCopy().setKey(newKey).setVersion(index));
+    }
+  }
+
+  private void store(Entry before, Entry after) {
     entries = entries.put(after);
+    changed(after.getKey(), before, after);
+  }
+
+  private void changed(String key, Entry before, Entry after) {
     changes.add(StateChange.entry(index, before, after));
     NoteRemoval.noteOf(key).ifPresent(possiblyRemoved::add);
-    return null;
+    NoteRows.noteOf(key).ifPresent(changedNotes::add);
   }
 
   /** Copies of a note identify its text by this time, and two patches can share a millisecond. */
@@ -175,8 +207,7 @@ final class CommandBatch {
     Entry before = entries.get(key);
     if (before != null) {
       entries = entries.remove(key);
-      changes.add(StateChange.entry(index, before, null));
-      NoteRemoval.noteOf(key).ifPresent(possiblyRemoved::add);
+      changed(key, before, null);
     }
   }
 

@@ -4,7 +4,8 @@ package org.apache.zeppelin.clustering.metadata.state;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.apache.zeppelin.clustering.metadata.Schema;
+import java.util.TreeSet;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 
@@ -48,7 +49,8 @@ public final class StateDiff {
         changes.add(StateChange.entry(index, sameLife ? old : null, now));
       }
     }
-    Set<String> noteIds = before.versions(Schema.PERMISSIONS).keySet();
+    Set<String> noteIds = new TreeSet<>();
+    NoteRows.WITH_PERMISSIONS.forEach(table -> noteIds.addAll(before.versions(table).keySet()));
     changes.addAll(removals(index, before.entries(), after.entries(), noteIds));
     changes.add(StateChange.skippedTo(index));
     return changes;

@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeRefusal;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+import org.apache.zeppelin.clustering.migration.OldNoteParts;
 import org.apache.zeppelin.clustering.migration.OldTree;
 
 /**
@@ -76,7 +77,11 @@ final class TreeRules {
     return isAboutFolder(command) || command.getStep() == TreeStep.REMOVE_NOTE
         ? Optional.empty()
         : Optional.of(
-            List.of(Schema.PATHS.key(noteId), Schema.DRAFTS.key(noteId), Schema.FILES.key(noteId)));
+            List.of(
+                Schema.PATHS.key(noteId),
+                Schema.DRAFTS.key(noteId),
+                Schema.FILES.key(noteId),
+                Schema.AWAITED_NOTES.key(noteId)));
   }
 
   private static boolean isAboutFolder(TreeCommand command) {
@@ -125,6 +130,7 @@ final class TreeRules {
     if (draft != null) {
       batch.delete(draft.getKey());
       batch.put(Schema.PATHS.key(noteId), draft.getValue(), null);
+      arrived(noteId);
     }
   }
 
@@ -151,6 +157,14 @@ final class TreeRules {
       old.leaveFile(noteId, place);
     }
     old.imported(noteId);
+    arrived(noteId);
+  }
+
+  /**
+   * The age of its permissions shows that a note is older than the cluster, and where its home is.
+   */
+  private void arrived(String noteId) {
+    batch.rename(Schema.AWAITED_NOTES.key(noteId), Schema.PERMISSIONS.key(noteId));
   }
 
   private String freePath(String noteId, String wanted) {
@@ -293,6 +307,9 @@ final class TreeRules {
   /** Converts the entries after the format was raised. */
   void convertFrom(Format before) {
     old.convertFrom(before);
+    if (!before.keepsNotesWhole() && batch.format().keepsNotesWhole()) {
+      OldNoteParts.convert(new BatchEntries(), batch.timeMillis());
+    }
   }
 
   private List<String> ids(Table<?> table, String idPrefix) {
@@ -348,6 +365,11 @@ final class TreeRules {
     @Override
     public void delete(String key) {
       batch.delete(key);
+    }
+
+    @Override
+    public void rename(String key, String newKey) {
+      batch.rename(key, newKey);
     }
   }
 }

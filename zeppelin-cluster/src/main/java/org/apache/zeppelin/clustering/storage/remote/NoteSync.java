@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.CopyRecord;
@@ -275,7 +276,7 @@ final class NoteSync {
           Optional.of(new CopyRule.Wanted(sides.storage.place(path.get()), Stamp.digest(text)));
     } else if (view.notes().path(noteId).isPresent()) {
       return false;
-    } else if (view.has(Schema.PERMISSIONS, noteId)) {
+    } else if (NoteRows.permission(view, noteId).isPresent()) {
       // The import has left the note behind. A removal would have deleted its permissions.
       record = Optional.empty();
     }

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -42,7 +43,7 @@ final class RemovedNotes {
   /** Whether only the file of a note is left that a user removed before a {@link StorageChange}. */
   static boolean isLeftFromChange(MetadataView view, String noteId) {
     return view.notes().path(noteId).isEmpty()
-        && !view.has(Schema.PERMISSIONS, noteId)
+        && NoteRows.permission(view, noteId).isEmpty()
         && StorageChange.wasRemoved(view, noteId);
   }
 

@@ -146,6 +146,7 @@ public final class Doctor {
       folder.ifPresent(FolderCheck::check);
       installation(settings);
       ScheduleCheck.check(settings.config().get(Settings.DIR), findings);
+      NoteCheck.check(settings.config().get(Settings.DIR), findings);
       StricterSettings.lastDifferences(settings.config().get(Settings.DIR))
           .forEach(
               line ->

@@ -27,8 +27,10 @@ import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
@@ -137,14 +139,15 @@ final class NoteCopier {
 
   /**
    * Returns whether the cluster has never had a note. After the import, users can remove notes. A
-   * note that was left behind has had its permissions since the import, and a removal deletes them.
+   * note that was left behind is awaited until it arrives, by whichever way.
    */
   boolean isNew(String noteId) throws IOException {
     MetadataView view = metadata.local();
     return view.notes().path(noteId).isEmpty()
         && !StorageChange.wasRemoved(view, noteId)
         && (!NoteImport.isComplete(metadata)
-            || (view.has(Schema.PERMISSIONS, noteId) && report.leftBehind().contains(noteId)));
+            || (NoteRows.permission(view, noteId).isPresent()
+                && report.leftBehind().contains(noteId)));
   }
 
   /**
@@ -272,13 +275,13 @@ final class NoteCopier {
 
   /** The note gets the permissions that have waited for it, unless they change meanwhile. */
   private NewNote newNote(FormerNotes.Content content) throws IOException {
+    MetadataView view = metadata.local();
+    Table<PermissionEntry> table = NoteRows.permissionTable(view, content.noteId);
     Row<PermissionEntry> permission =
-        metadata
-            .local()
-            .row(Schema.PERMISSIONS, content.noteId)
+        view.row(table, content.noteId)
             .orElseThrow(() -> new IOException("its permissions are not imported yet"));
     return new NewNote(content.noteId, content.path(), permission.value())
-        .with(List.of(Schema.PERMISSIONS.require(content.noteId, permission.version())));
+        .with(List.of(table.require(content.noteId, permission.version())));
   }
 
   /** A note that keeps exhausting the heap or the stack is left behind, so that the import ends. */

@@ -277,7 +277,7 @@ public final class NoteImport {
    * @param permitted true if this server had permissions of its notes
    */
   private void importMissing(Collection<NoteInfo> notes, boolean permitted) throws IOException {
-    // Before the first note: a server that finds a note without permissions makes it public.
+    // For all notes at once: they also count for a file that only another server can read.
     Map<String, String> paths = new TreeMap<>();
     notes.forEach(note -> paths.put(note.getId(), note.getPath()));
     permissions.adopt(paths);

@@ -45,7 +45,7 @@ public class NoteRemovalTest {
 
   @Parameterized.Parameters(name = "format={0}")
   public static List<Integer> formats() {
-    return List.of(10, 11, 12, 13, Format.UNDERSTOOD);
+    return List.of(10, 11, 12, 13, Format.SAFE_DEFAULTS, Format.UNDERSTOOD);
   }
 
   private static Command permit(String noteId) {
@@ -122,10 +122,12 @@ public class NoteRemovalTest {
   }
 
   @Test
-  public void aNoteThatTheStorageLacksLosesOnlyItsPath() {
+  public void aNoteThatTheStorageLacksLosesOnlyItsPathUnlessNotesStayWhole() {
     addWithRows("n");
     Set<String> expected = keys();
-    assertTrue(expected.remove("path/n"));
+    if (!log.state.format().keepsNotesWhole()) {
+      assertTrue(expected.remove("path/n"));
+    }
     assertEquals(List.of(), commit(EntryCommands.found("n", log.index(), null)));
     assertEquals(expected, keys());
   }
@@ -191,7 +193,7 @@ public class NoteRemovalTest {
     String path = "/" + id + "/x";
     return commit(
         permit(id),
-        random.nextBoolean()
+        random.nextBoolean() || log.state.format().keepsNotesWhole()
             ? EntryCommands.found(id, 0, path)
             : Command.tree(
                 new TreeCommand(TreeStep.DRAFT, id).setPath(path).setSession("session")));

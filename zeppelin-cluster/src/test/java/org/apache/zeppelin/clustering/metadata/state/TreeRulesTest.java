@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.metadata.state;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
 
 import com.google.common.collect.Sets;
 import java.io.IOException;
@@ -308,7 +309,8 @@ public class TreeRulesTest {
     for (int seed = 0; seed < 30; seed++) {
       Random random = new Random(seed);
       Model model = new Model(seed % 2 == 0);
-      begin(model.shared ? OldFormats.TREE : Format.UNDERSTOOD);
+      // The model also gives permissions to ids without a note, which later formats refuse.
+      begin(model.shared ? OldFormats.TREE : Format.SAFE_DEFAULTS);
       for (int step = 0; step < 300; step++) {
         NoteTree before = log.state.notes();
         disturb(random, model);
@@ -443,7 +445,7 @@ public class TreeRulesTest {
     apply(Commands.raise(Format.UNDERSTOOD, "test"));
     assertEquals(Map.of(), paths());
     assertEquals(
-        Set.of(Keys.file("1"), Keys.permission("1"), Keys.STORAGE_LISTED),
+        Set.of(Keys.file("1"), Schema.AWAITED_NOTES.key("1"), Keys.STORAGE_LISTED),
         log.state.versions("").keySet());
     assertEquals(
         "the path for a file that has not followed",

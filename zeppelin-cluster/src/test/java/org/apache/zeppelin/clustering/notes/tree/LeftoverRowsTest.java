@@ -6,6 +6,7 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
@@ -80,7 +81,7 @@ public class LeftoverRowsTest {
     start(Format.UNDERSTOOD);
     addAndRemove("n");
     addRuns("n");
-    metadata.setOwners("missing");
+    metadata.apply(Schema.AWAITED_NOTES.put("missing", Permission.PUBLIC.entry()));
     addRuns("missing");
     sweep();
     assertEquals("before the import", RUNS, runs("n"));
@@ -88,7 +89,7 @@ public class LeftoverRowsTest {
     sweep();
     assertEquals(0, runs("n"));
     assertEquals(RUNS, runs("missing"));
-    assertTrue(metadata.local().has(Schema.PERMISSIONS, "missing"));
+    assertTrue(metadata.local().has(Schema.AWAITED_NOTES, "missing"));
   }
 
   @Test

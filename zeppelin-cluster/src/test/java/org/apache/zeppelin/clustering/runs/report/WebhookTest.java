@@ -38,6 +38,7 @@ import org.apache.log4j.spi.LoggingEvent;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -150,6 +151,7 @@ public class WebhookTest {
 
   private void permit(List<String> users) {
     metadata.apply(
+        EntryCommands.found("A", 0, "/A"),
         Schema.PERMISSIONS.put("A", new PermissionEntry(List.of("ann"), users, users, users)));
   }
 

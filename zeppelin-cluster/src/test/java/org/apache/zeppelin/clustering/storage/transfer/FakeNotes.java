@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
@@ -97,8 +98,10 @@ public final class FakeNotes {
   void save(String noteId, String path, String text) {
     texts.put(noteId, text);
     SegmentPointer segment = new SegmentPointer(1, state.index(), 1, ByteBuffer.allocate(32));
-    put(Keys.content(noteId), EntryValue.content(new ContentEntry(segment)));
-    move(noteId, path);
+    apply(
+        List.of(
+            Schema.CONTENTS.put(noteId, new ContentEntry(segment)),
+            Schema.PATHS.put(noteId, new PathEntry(path))));
   }
 
   void move(String noteId, String path) {

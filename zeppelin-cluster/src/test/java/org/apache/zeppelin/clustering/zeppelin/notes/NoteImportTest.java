@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
@@ -43,6 +44,7 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -132,7 +134,11 @@ public class NoteImportTest {
           @Override
           public void adopt(Map<String, String> paths) {
             steps.add("permissions " + paths.keySet());
-            paths.keySet().forEach(log::permit);
+            for (String noteId : paths.keySet()) {
+              if (NoteRows.permission(log.state(), noteId).isEmpty()) {
+                log.commit(Schema.AWAITED_NOTES.put(noteId, Permission.PUBLIC.entry()));
+              }
+            }
           }
 
           @Override
@@ -406,7 +412,10 @@ public class NoteImportTest {
 
   private void remove(String noteId) {
     log.apply(
-        List.of(Commands.delete(Keys.path(noteId)), Commands.delete(Keys.permission(noteId))));
+        List.of(
+            Commands.delete(Keys.path(noteId)),
+            Commands.delete(Keys.permission(noteId)),
+            Schema.AWAITED_NOTES.remove(noteId)));
   }
 
   @Test

@@ -122,7 +122,10 @@ public class ReleasedDataTest {
             throw problem;
           });
       Metadata metadata = services.metadata();
-      List<Entry> permissions = Blocking.await(metadata.list(Keys.PERMISSION_PREFIX));
+      // The first formats have no tree, so their notes wait for the import.
+      String prefix =
+          format < OldFormats.OWN_NOTES ? Schema.AWAITED_NOTES.key("") : Keys.PERMISSION_PREFIX;
+      List<Entry> permissions = Blocking.await(metadata.list(prefix));
       assertEquals(1, permissions.size());
       assertEquals(
           List.of("ann", "anonymous"), permissions.get(0).getValue().getPermission().getReaders());
@@ -141,7 +144,7 @@ public class ReleasedDataTest {
         Entry end = metadata.local().list(Keys.PROCESS_END_PREFIX).get(0);
         assertTrue(end.getValue().getProcessEnd().getText().endsWith("it was restarted."));
       }
-      String note = permissions.get(0).getKey().substring(Keys.PERMISSION_PREFIX.length());
+      String note = permissions.get(0).getKey().substring(prefix.length());
       if (own) {
         OwnStorage storage = services.storage();
         assertEquals(Map.of(note, "/team/kept"), storage.list());
