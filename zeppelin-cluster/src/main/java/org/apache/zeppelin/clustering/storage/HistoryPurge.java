@@ -128,11 +128,12 @@ final class HistoryPurge {
         CommittedNote last = latest();
         CommittedNote next = last.with(copy.of(last.pointer()));
         committer.endCopy(noteId);
-        copy.with.add(Schema.PURGE.put(new PurgeEntry()));
+        List<Command> with = copy.staging.conditions();
+        with.add(Schema.PURGE.put(new PurgeEntry()));
         if (!isOnlyOfLost()) {
-          copy.with.add(Schema.PURGED_NOTES.put(noteId, new PurgeEntry()));
+          with.add(Schema.PURGED_NOTES.put(noteId, new PurgeEntry()));
         }
-        return committer.patch(noteId, claim, next, copy.with);
+        return committer.patch(noteId, claim, next, with);
       }
     } finally {
       committer.endCopy(noteId);
@@ -170,9 +171,9 @@ final class HistoryPurge {
 
   /** The new segments of one attempt. */
   private final class Copy {
-    private final List<Command> with = new ArrayList<>();
-    private final TextChain chain =
-        new TextChain(committer, noteId, claim, with, () -> committer.nextOfCopy(claim));
+    private final Staging staging =
+        new Staging(committer, noteId, claim, () -> committer.nextOfCopy(claim));
+    private final TextChain chain = new TextChain(staging);
     private final TextReader reader;
     private final WholeTexts whole;
 

@@ -128,19 +128,12 @@ final class NoteCommitter {
   }
 
   /**
-   * Stores a segment on a majority for a later pointer. No server deletes it until the claim ends,
-   * or a pointer with a later segment is committed.
-   *
-   * @param with the commands for the request with that pointer; gets the one that requires the same
-   *     replicas
+   * Stores a segment for {@link Staging}. Returns the version of the replicas that have counted.
    */
-  void stage(String noteId, long claim, NewSegment segment, List<Command> with) throws IOException {
+  long stage(String noteId, long claim, NewSegment segment) throws IOException {
     Replicas replicas = replicas();
     replication.send(new NoteSave(noteId, claim, 0, null, replicas), noteId, segment);
-    Command same = Schema.NOTE_STORE.require(replicas.version());
-    if (!with.contains(same)) {
-      with.add(same);
-    }
+    return replicas.version();
   }
 
   /**

@@ -143,14 +143,14 @@ final class NoteCreation {
 
   private boolean stageAndCommit(MetadataView view, NewNote note, long claim, Streamed text)
       throws IOException {
-    List<Command> with = new ArrayList<>();
-    TextChain chain = new TextChain(committer, note.id(), claim, with);
+    Staging staging = new Staging(committer, note.id(), claim);
     Optional<RemovedEntry> removed = view.value(Schema.REMOVED_NOTES, note.id());
     ContentEntry former =
         removed.isPresent()
-            ? history.ofRemoved(note.id(), claim, removed.get().getContent(), with)
+            ? history.ofRemoved(note.id(), removed.get().getContent(), staging)
             : null;
-    CommittedNote staged = stage(chain, note, former, text);
+    CommittedNote staged = stage(new TextChain(staging), note, former, text);
+    List<Command> with = staging.conditions();
     with.addAll(commands(view, note));
     return NoteCommitter.isSaved(committer.patch(note.id(), claim, staged, with));
   }

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -55,14 +54,14 @@ final class NoteTexts {
   /** Gives a save its revisions and versions. Each attempt calls it. */
   @FunctionalInterface
   interface ListUpdate {
-    ListUpdate NONE = (last, with) -> last.pointer();
+    ListUpdate NONE = (last, staging) -> last.pointer();
 
     /**
      * Returns the pointer of {@code last}, with other lists if they change.
      *
-     * @param with can get further commands for the request
+     * @param staging stores the new lists
      */
-    ContentEntry apply(CommittedNote last, List<Command> with) throws IOException;
+    ContentEntry apply(CommittedNote last, Staging staging) throws IOException;
   }
 
   NoteTexts(
@@ -91,12 +90,13 @@ final class NoteTexts {
     boolean latest = false;
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       try {
-        List<Command> with = new ArrayList<>();
+        Staging staging = new Staging(committer, noteId, claim);
         CommittedNote stored = replaced(noteId, latest);
         if (stored == CommittedNote.NONE) {
           throw new IOException(NoteCommitter.NOT_OWNER);
         }
-        CommittedNote last = stored.with(lists.apply(stored, with));
+        CommittedNote last = stored.with(lists.apply(stored, staging));
+        List<Command> with = staging.conditions();
         Optional<ContentEntry> small =
             mayPatch && Math.max(text.length, last.text().bytes().length) <= MAX_PATCHED_BYTES
                 ? patched(noteId, last, text)
@@ -150,14 +150,15 @@ final class NoteTexts {
     try {
       for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
         CommittedNote last = pointer(noteId, attempt > 0);
-        List<Command> with = new ArrayList<>();
-        ContentEntry next = last == CommittedNote.NONE ? null : update.apply(last, with);
+        Staging staging = new Staging(committer, noteId, claim);
+        ContentEntry next = last == CommittedNote.NONE ? null : update.apply(last, staging);
         if (Objects.equals(next, last.pointer())) {
           // Only the latest pointer shows that there is nothing to do.
           if (attempt > 0) {
             return false;
           }
-        } else if (NoteCommitter.isSaved(committer.patch(noteId, claim, last.with(next), with))) {
+        } else if (NoteCommitter.isSaved(
+            committer.patch(noteId, claim, last.with(next), staging.conditions()))) {
           return true;
         }
       }

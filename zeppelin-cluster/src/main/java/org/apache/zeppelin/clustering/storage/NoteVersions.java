@@ -39,7 +39,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
@@ -166,7 +165,7 @@ public final class NoteVersions {
         claim,
         text,
         mayPatch,
-        (last, with) -> {
+        (last, staging) -> {
           if (last.text() == StoredText.NONE) {
             // The previous text cannot be read.
             kept.set(true);
@@ -182,7 +181,7 @@ public final class NoteVersions {
           kept.set(version.isPresent());
           added.set(kept.get());
           return kept.get()
-              ? tryToAdd(noteId, claim, last.pointer(), version.get(), with)
+              ? tryToAdd(noteId, last.pointer(), version.get(), staging)
               : last.pointer();
         });
     // Otherwise this save has come between an announcement and its change.
@@ -242,19 +241,18 @@ public final class NoteVersions {
    * Returns a pointer with the history and the last text of a removed note, without what is lost:
    * that can be why the note was removed. Null if nothing is left.
    */
-  ContentEntry ofRemoved(String noteId, long claim, ContentEntry removed, List<Command> with)
-      throws IOException {
+  ContentEntry ofRemoved(String noteId, ContentEntry removed, Staging staging) throws IOException {
     TextReader reader = texts.reader(noteId);
     StoredRevision name = VersionCause.REMOVE.describe("");
     WholeTexts stored = new WholeTexts(metadata, reader);
     if (stored.isWhole(removed)) {
-      return tryToAdd(noteId, claim, removed, name, with);
+      return tryToAdd(noteId, removed, name, staging);
     }
     LOG.warn("Removed note comes back without the parts that are on no server note={}", noteId);
     List<StoredRevision> whole = stored.history(removed);
-    TextChain chain = new TextChain(committer, noteId, claim, with);
+    TextChain chain = new TextChain(staging);
     if (stored.isWhole(new ContentEntry(removed.getNote()))) {
-      return tryToAdd(noteId, claim, chain.copy(reader, whole, removed), name, with);
+      return tryToAdd(noteId, chain.copy(reader, whole, removed), name, staging);
     }
     return whole.isEmpty()
         ? null
@@ -263,11 +261,10 @@ public final class NoteVersions {
 
   /** A patch needs no disk space, so the save must go on if only the version fails. */
   private ContentEntry tryToAdd(
-      String noteId, long claim, ContentEntry pointer, StoredRevision name, List<Command> with) {
+      String noteId, ContentEntry pointer, StoredRevision name, Staging staging) {
     for (boolean again = false; ; again = true) {
       try {
-        return revised(
-            noteId, claim, pointer, Optional.of(name.setId(NoteRevisions.newId())), with);
+        return revised(noteId, pointer, Optional.of(name.setId(NoteRevisions.newId())), staging);
       } catch (IOException e) {
         if (again) {
           LOG.warn("Note saved without a version note={} reason={}", noteId, e.getMessage());
@@ -309,13 +306,13 @@ public final class NoteVersions {
       update(
           noteId,
           claim,
-          (last, with) -> {
+          (last, staging) -> {
             StoredRevision added = version;
             if (text.isPresent()) {
-              TextChain chain = new TextChain(committer, noteId, claim, with);
+              TextChain chain = new TextChain(staging);
               added = Pointers.withText(version, chain.addTo(last.text(), text.get()).refs());
             }
-            return revised(noteId, claim, last.pointer(), Optional.of(added), with);
+            return revised(noteId, last.pointer(), Optional.of(added), staging);
           });
     }
     return Optional.of(run.id());
@@ -370,16 +367,16 @@ public final class NoteVersions {
         update(
             noteId,
             claim,
-            (last, with) -> {
+            (last, staging) -> {
               MetadataView view = metadata.latest();
               if (unsaved.isDeleted(view, noteId) || isSaved(noteId, unsaved)) {
                 return last.pointer();
               }
               // Shares no chunks, because lost segments can be why the save has failed.
-              TextChain chain = new TextChain(committer, noteId, claim, with);
+              TextChain chain = new TextChain(staging);
               List<SegmentRef> segments = chain.addTo(StoredText.NONE, unsaved.text()).refs();
               StoredRevision version = Pointers.withText(unsaved.describe(view, noteId), segments);
-              return revised(noteId, claim, last.pointer(), Optional.of(version), with);
+              return revised(noteId, last.pointer(), Optional.of(version), staging);
             });
     LOG.info("Unsaved changes of a stopped server received note={} newVersion={}", noteId, added);
   }
@@ -446,7 +443,7 @@ public final class NoteVersions {
     update(
         noteId,
         claim,
-        (last, with) -> revised(noteId, claim, last.pointer(), Optional.of(version), with));
+        (last, staging) -> revised(noteId, last.pointer(), Optional.of(version), staging));
   }
 
   /** Deletes the versions that are beyond a limit. */
@@ -454,7 +451,7 @@ public final class NoteVersions {
     update(
         noteId,
         claim,
-        (last, with) -> revised(noteId, claim, last.pointer(), Optional.empty(), with));
+        (last, staging) -> revised(noteId, last.pointer(), Optional.empty(), staging));
   }
 
   private boolean update(String noteId, long claim, NoteTexts.ListUpdate update)
@@ -475,11 +472,7 @@ public final class NoteVersions {
    *     if the list has its id
    */
   private ContentEntry revised(
-      String noteId,
-      long claim,
-      ContentEntry pointer,
-      Optional<StoredRevision> name,
-      List<Command> with)
+      String noteId, ContentEntry pointer, Optional<StoredRevision> name, Staging staging)
       throws IOException {
     boolean ages = timeIsAgreed.getAsBoolean();
     long now = clusterMillis.getAsLong();
@@ -500,7 +493,7 @@ public final class NoteVersions {
     }
     // At the time 0, no version is old.
     List<StoredRevision> kept = retention.kept(versions, present, ages ? now : 0);
-    TextChain chain = new TextChain(committer, noteId, claim, with);
+    TextChain chain = new TextChain(staging);
     return pointer
         .deepCopy()
         .setHistory(
@@ -526,15 +519,14 @@ public final class NoteVersions {
     update(
         noteId,
         claim,
-        (last, with) -> {
+        (last, staging) -> {
           StoredText list = storedList(noteId, last.pointer());
           List<StoredRevision> versions = Pointers.revisions(list.bytes());
           versions.forEach(change);
           if (!keepsReaders() || versions.equals(Pointers.revisions(list.bytes()))) {
             return last.pointer();
           }
-          SegmentRef changed =
-              new TextChain(committer, noteId, claim, with).addList(list, versions);
+          SegmentRef changed = new TextChain(staging).addList(list, versions);
           ContentEntry pointer = last.pointer().deepCopy();
           pointer.getHistory().setVersions(Pointers.to(changed));
           return pointer;

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -92,12 +91,12 @@ public final class RecycleBin {
   void fold(Row<RemovedEntry> removed, long claim) throws IOException {
     String noteId = removed.id();
     ContentEntry pointer = removed.value().getContent();
-    List<Command> with = new ArrayList<>(List.of(Schema.NOTE_CLAIMS.require(noteId, claim)));
+    Staging staging = new Staging(committer, noteId, claim);
     StoredText base = texts.read(noteId, Pointers.target(pointer.getNote()));
-    StoredText text =
-        new TextChain(committer, noteId, claim, with)
-            .addTo(base, Pointers.text(pointer, base.bytes()));
+    StoredText text = new TextChain(staging).addTo(base, Pointers.text(pointer, base.bytes()));
     ContentEntry folded = Pointers.withLists(Pointers.to(text.refs().get(0)), pointer);
+    List<Command> with = staging.conditions();
+    with.add(Schema.NOTE_CLAIMS.require(noteId, claim));
     with.add(
         Schema.REMOVED_NOTES.set(
             noteId, removed.version(), removed.value().deepCopy().setContent(folded)));
@@ -111,10 +110,12 @@ public final class RecycleBin {
     }
     RemovedEntry note = backup.removed().get(noteId);
     TextReader reader = backup.reader(noteId);
-    List<Command> with = new ArrayList<>(List.of(Schema.NOTE_CLAIMS.require(noteId, claim)));
+    Staging staging = new Staging(committer, noteId, claim);
     ContentEntry copy =
-        new TextChain(committer, noteId, claim, with)
+        new TextChain(staging)
             .copy(reader, Pointers.readLists(reader, note.getContent()), note.getContent());
+    List<Command> with = staging.conditions();
+    with.add(Schema.NOTE_CLAIMS.require(noteId, claim));
     with.add(Schema.REMOVED_NOTES.set(noteId, 0, note.deepCopy().setContent(copy)));
     if (!commit(with)) {
       throw new IOException(

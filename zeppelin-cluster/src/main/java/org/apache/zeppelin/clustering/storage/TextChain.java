@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Retention;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
@@ -15,12 +14,10 @@ import org.apache.zeppelin.clustering.heap.NoRoomException;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
 import org.apache.zeppelin.clustering.segments.NewSegment;
-import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.SegmentSeries;
 import org.apache.zeppelin.clustering.segments.StoredText;
@@ -31,11 +28,7 @@ import org.apache.zeppelin.clustering.segments.TextReader;
  * other, but with no stored text, so the segments contain nothing else. For one thread.
  */
 final class TextChain {
-  private final NoteCommitter committer;
-  private final String noteId;
-  private final long claim;
-  private final List<Command> with;
-  private final Supplier<SegmentId> ids;
+  private final Staging staging;
 
   /** The segments of each copy, by the pointer to its original. */
   private final Map<ContentEntry, List<SegmentRef>> copies = new HashMap<>();
@@ -44,27 +37,8 @@ final class TextChain {
   private StoredText revisionList = StoredText.NONE;
   private StoredText versionList = StoredText.NONE;
 
-  /**
-   * @param with as for {@link NoteCommitter#stage}
-   */
-  TextChain(NoteCommitter committer, String noteId, long claim, List<Command> with) {
-    this(committer, noteId, claim, with, () -> committer.next(noteId, claim));
-  }
-
-  /**
-   * @param ids of the new segments
-   */
-  TextChain(
-      NoteCommitter committer,
-      String noteId,
-      long claim,
-      List<Command> with,
-      Supplier<SegmentId> ids) {
-    this.committer = committer;
-    this.noteId = noteId;
-    this.claim = claim;
-    this.with = with;
-    this.ids = ids;
+  TextChain(Staging staging) {
+    this.staging = staging;
   }
 
   /**
@@ -140,11 +114,11 @@ final class TextChain {
   private List<SegmentRef> addInParts(Streamed text) throws IOException {
     List<SegmentRef> segments = new ArrayList<>();
     SegmentSeries.save(
-        noteId,
+        staging.noteId(),
         text,
-        ids,
+        staging::nextId,
         (segment, isLast) -> {
-          committer.stage(noteId, claim, segment, with);
+          staging.store(segment);
           if (isLast) {
             segments.addAll(segment.text().refs());
           }
@@ -165,9 +139,9 @@ final class TextChain {
 
   /** Stores a text that shares chunks with this base instead. */
   StoredText addTo(StoredText base, byte[] text) throws IOException {
-    Optional<NewSegment> segment = NewSegment.of(noteId, ids.get(), base, text);
+    Optional<NewSegment> segment = NewSegment.of(staging.noteId(), staging.nextId(), base, text);
     if (segment.isPresent()) {
-      committer.stage(noteId, claim, segment.get(), with);
+      staging.store(segment.get());
     }
     return segment.map(NewSegment::text).orElse(base);
   }
