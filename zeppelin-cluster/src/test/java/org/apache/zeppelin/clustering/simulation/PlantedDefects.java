@@ -1,20 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.simulation;
 
+import com.google.common.collect.Iterables;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 
 /**
  * Defects in the commits of own storage. A test plants one by disabling its method, which then
@@ -36,10 +41,36 @@ final class PlantedDefects {
     return false;
   }
 
+  private static boolean commitsPermissionsFirst() {
+    return false;
+  }
+
+  private static boolean commitsTheTextFirst() {
+    return false;
+  }
+
+  private static boolean opensTheHistoryOfARemovedNote() {
+    return false;
+  }
+
+  private static boolean losesTheHistoryOfANewNote() {
+    return false;
+  }
+
+  private static boolean concernsNewNotes() {
+    return commitsPermissionsFirst()
+        || commitsTheTextFirst()
+        || opensTheHistoryOfARemovedNote()
+        || losesTheHistoryOfANewNote();
+  }
+
   /** Returns the metadata itself, unless a defect is planted. */
   @SuppressWarnings("unchecked")
   static Metadata in(Metadata real, Supplier<MetadataView> newest) {
-    if (!answersBeforeTheCommit() && !foldsUnconditionally() && !savesWithoutTheClaim()) {
+    if (!answersBeforeTheCommit()
+        && !foldsUnconditionally()
+        && !savesWithoutTheClaim()
+        && !concernsNewNotes()) {
       return real;
     }
     return (Metadata)
@@ -60,8 +91,12 @@ final class PlantedDefects {
   private static CompletableFuture<Result> commit(
       Metadata real, List<Command> commands, MetadataView newest) {
     CompareAndSetCommand pointer = commands.get(0).getCompareAndSet();
-    if (!pointer.getKey().startsWith(Keys.CONTENT_PREFIX) || pointer.getExpectedVersion() == 0) {
+    if (!pointer.getKey().startsWith(Keys.CONTENT_PREFIX)) {
       return real.commit(commands);
+    }
+    if (pointer.getExpectedVersion() == 0) {
+      return create(
+          real, commands, pointer.getKey().substring(Keys.CONTENT_PREFIX.length()), newest);
     }
     String claim = Keys.note(pointer.getKey().substring(Keys.CONTENT_PREFIX.length()));
     boolean ofLeader = commands.contains(Commands.requireEntry(claim, 0));
@@ -81,5 +116,27 @@ final class PlantedDefects {
         ? CompletableFuture.completedFuture(
             new Result().setCode(ResultCode.OK).setIndex(newest.index()))
         : result;
+  }
+
+  private static CompletableFuture<Result> create(
+      Metadata real, List<Command> commands, String noteId, MetadataView newest) {
+    int permission =
+        Iterables.indexOf(
+            commands,
+            each -> each.isSetPut() && each.getPut().getKey().equals(Keys.permission(noteId)));
+    if (opensTheHistoryOfARemovedNote() && newest.has(Schema.REMOVED_NOTES, noteId)) {
+      commands.set(permission, Schema.PERMISSIONS.put(noteId, Permission.PUBLIC.entry()));
+    }
+    if (losesTheHistoryOfANewNote()) {
+      commands.get(0).getCompareAndSet().getValue().getContent().unsetRevisions();
+    }
+    if (commitsPermissionsFirst() || commitsTheTextFirst()) {
+      Command early = commands.remove(commitsPermissionsFirst() ? permission : 0);
+      Result result = Blocking.await(real.commit(List.of(early)));
+      if (result.getCode() != ResultCode.OK) {
+        Scheduler.current().broken("The state machine refuses a request: " + result.getMessage());
+      }
+    }
+    return real.commit(commands);
   }
 }

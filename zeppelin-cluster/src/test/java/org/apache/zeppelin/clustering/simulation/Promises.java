@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
@@ -55,6 +56,7 @@ final class Promises {
   void committed(List<Command> commands, MetadataView view) {
     MetadataView before = newest;
     newest = view;
+    scheduler.inspect(() -> NoteRows.violations(view).forEach(scheduler::broken));
     Optional<TreeCommand> cause =
         commands.stream().filter(Command::isSetTree).map(Command::getTree).findFirst();
     for (String noteId : view.notes().changedSince(before.notes())) {
@@ -79,10 +81,7 @@ final class Promises {
     if (path.isPresent()) {
       paths.computeIfAbsent(noteId, id -> new HashSet<>()).add(path.get());
       require(!removed.contains(noteId), noteId, "was removed, but is in the tree again");
-      require(
-          isStored(noteId) == newest.has(Schema.PERMISSIONS, noteId),
-          noteId,
-          "has permissions without a text, or none");
+
       if (Collections.frequency(newest.notes().in("/").values(), path.get()) > 1) {
         scheduler.broken("Two notes have the path " + path.get());
       }

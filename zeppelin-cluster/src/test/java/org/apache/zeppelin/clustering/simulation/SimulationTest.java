@@ -113,6 +113,49 @@ public class SimulationTest {
   }
 
   @Test
+  public void aNoteAppearsWholeAndWithItsRightsWhereverItsWayIsInterrupted() throws Exception {
+    Outcome outcome = Iterables.getLast(assertHolds(LifeScenario.class, STEPS_OF_A_SEED));
+    for (LifeServer.Way way : LifeServer.Way.values()) {
+      // The claim, a segment and the creation, each with the five other ways.
+      assertTrue(outcome.counts.toString(), outcome.counts.getOrDefault(way.name(), 0L) >= 15);
+    }
+  }
+
+  @Test
+  public void lifeShowsPermissionsThatACrashCouldLeave() throws Exception {
+    assertFinds(
+        LifeScenario.class,
+        "permission/n\\d+ belongs to no note",
+        "PlantedDefects.commitsPermissionsFirst");
+  }
+
+  @Test
+  public void lifeShowsATextThatACrashCouldLeave() throws Exception {
+    assertFinds(
+        LifeScenario.class,
+        "content/n\\d+ belongs to no note",
+        "PlantedDefects.commitsTheTextFirst");
+  }
+
+  @Test
+  public void lifeShowsAHistoryThatComesBackWithOtherPermissions() throws Exception {
+    assertFinds(
+        LifeScenario.class,
+        "A private text is open",
+        "PlantedDefects.opensTheHistoryOfARemovedNote");
+  }
+
+  @Test
+  public void lifeShowsANoteWithoutItsRevisions() throws Exception {
+    assertFinds(LifeScenario.class, " is not whole", "PlantedDefects.losesTheHistoryOfANewNote");
+  }
+
+  @Test
+  public void lifeShowsAPrivateFileThatGetsPublicPermissions() throws Exception {
+    assertFinds(LifeScenario.class, "A private text is open", "FirstPermissions.isNew");
+  }
+
+  @Test
   public void ownStorageHoldsInTwoSeeds() throws Exception {
     assertHolds(StorageScenario.class, 2 * STEPS_OF_A_SEED);
   }

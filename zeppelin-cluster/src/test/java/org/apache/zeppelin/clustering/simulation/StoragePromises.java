@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
@@ -38,6 +39,7 @@ final class StoragePromises {
   void committed(MetadataView view) {
     Set<String> changed = view.changedSince(newest, Keys.CONTENT_PREFIX);
     newest = view;
+    scheduler.inspect(() -> NoteRows.violations(view).forEach(scheduler::broken));
     scheduler.inspect(() -> changed.forEach(this::check));
   }
 
