@@ -49,7 +49,8 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  takes under 2 minutes
   tree           many notes of 3 kB, twenty open pages and 1 GB of heap: first start, list, read,
                  create, rename, remove, rename of a folder, heap and restart; compared with one
-                 plain Zeppelin, which runs first. Prints each row at once
+                 plain Zeppelin, which runs first, and the first start also with an empty cluster.
+                 Prints each row at once
   schedules      three servers run notes that are all scheduled for the same second: time until the
                  last run has ended. Fails unless each note has run once, has its result and is
                  recorded as succeeded, and no process is left. The JVMs compile little

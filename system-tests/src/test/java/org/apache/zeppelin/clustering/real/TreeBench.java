@@ -45,6 +45,9 @@ public final class TreeBench extends Bench {
 
   private static final long LIMIT_SECONDS = 120;
 
+  /** The goal for the time that the first import adds to a start. */
+  private static final int IMPORT_SECONDS = 10;
+
   private enum Row {
     START("first start, until all notes are listed", "s", 5),
     LIST("list over REST", "ms", 1),
@@ -99,6 +102,7 @@ public final class TreeBench extends Bench {
       attempt(plain.name, plain::run);
       Side cluster = new Side(notes, SERVERS, plain.values);
       attempt(cluster.name, cluster::run);
+      attempt("empty cluster", cluster::compareWithAnEmptyCluster);
     }
     report.add("steps that failed", "", failures);
     report.atMost("steps that failed", 0);
@@ -144,6 +148,25 @@ public final class TreeBench extends Bench {
       this.name = notes + " notes, " + (plain ? "plain" : "cluster");
       this.home = dir.resolve(plain ? "plain" : "cluster").resolve(String.valueOf(notes));
       this.baseline = baseline;
+    }
+
+    /** Returns the seconds of a first start. */
+    private double startOnly() throws Exception {
+      many.lay(home, plain, notes);
+      long begin = System.nanoTime();
+      try (RealCluster started = BenchServers.up(home, servers, "-Xmx1g", List.of())) {
+        cluster = BenchServers.administrator(started, servers);
+        awaitNotes(begin);
+        return secondsSince(begin);
+      }
+    }
+
+    private void compareWithAnEmptyCluster() throws Exception {
+      double later = values.get(Row.START) - new Side(0, servers, Map.of()).startOnly();
+      String figure = notes + " notes: listed later than in an empty cluster";
+      say("%s: %.1f s", figure, later);
+      report.add(figure, "s", later);
+      report.atMost(figure, IMPORT_SECONDS);
     }
 
     void run() throws Exception {
