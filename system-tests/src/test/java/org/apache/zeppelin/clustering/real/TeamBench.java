@@ -19,7 +19,11 @@ import org.apache.zeppelin.clustering.figures.WarmUp;
  * Measures what the actions of {@link Authors} cost each server, and how long they take. The plain
  * Zeppelin and each cluster have the machine to themselves.
  *
- * <p>The window {@code third} begins two minutes after the users, and {@code settled} when the JIT compilers use at most 10 % of each server's processor time. Processor time, fsyncs and messages are divided by the completed actions. They include background work such as heartbeats, but neither interpreter processes nor the calls to them. A message is a TCP segment with data on the Raft or service port.
+ * <p>The window {@code third} begins two minutes after the users, and {@code settled} when the JIT
+ * compilers use at most 10 % of each server's processor time. Processor time, fsyncs and messages
+ * are divided by the completed actions. They include background work such as heartbeats, but
+ * neither interpreter processes nor the calls to them. A message is a TCP segment with data on the
+ * Raft or service port.
  */
 public final class TeamBench {
 

@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import java.io.File;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
@@ -22,6 +21,7 @@ import java.util.stream.Collectors;
 import javax.ws.rs.HttpMethod;
 import javax.ws.rs.Path;
 import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.rest.NotebookRestApi;
 import org.junit.Test;
 

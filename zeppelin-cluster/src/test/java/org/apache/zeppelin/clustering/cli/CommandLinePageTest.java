@@ -6,12 +6,12 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
-import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.junit.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;

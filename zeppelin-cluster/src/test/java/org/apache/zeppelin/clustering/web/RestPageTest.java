@@ -31,7 +31,8 @@ public class RestPageTest {
   public void thePageHasEveryCallAndSchema() throws IOException {
     api = new Gson().fromJson(Files.readString(Path.of("../docs/openapi.json")), JsonObject.class);
     page.append("\n## Errors\n\n");
-    for (String status : text(at(api, "components/responses/Error"), "description").split("(?<=\\.) ")) {
+    for (String status :
+        text(at(api, "components/responses/Error"), "description").split("(?<=\\.) ")) {
       page.append("* ").append(status).append('\n');
     }
     for (JsonElement tag : list(api, "tags")) {
@@ -88,7 +89,8 @@ public class RestPageTest {
       for (String name : at(schema, "properties").keySet()) {
         JsonObject field = at(schema, "properties/" + name);
         boolean required = list(schema, "required").contains(new Gson().toJsonTree(name));
-        String meaning = text(field, "description") + values(field) + (required ? " Required." : "");
+        String meaning =
+            text(field, "description") + values(field) + (required ? " Required." : "");
         rows.add("`" + prefix + name + "`" + furtherCell + " | " + meaning.strip());
         rows.addAll(fields(field, prefix + name + ".", furtherCell));
       }

@@ -18,7 +18,8 @@ public final class PlainStart {
   public static Optional<String> refusal(ZeppelinConfiguration configuration) {
     SettingReader reader = new SettingReader(configuration);
     String harm = " Without the module, it would serve outdated notes and run removed schedules. ";
-    String leave = " To leave the cluster, follow \"Back to a plain Zeppelin\" in docs/installation.md.";
+    String leave =
+        " To leave the cluster, follow \"Back to a plain Zeppelin\" in docs/installation.md.";
     if (!reader.installed.values.getOrDefault(Settings.ADDR.key(), "").isBlank()) {
       return Optional.of(
           "install.sh has made this server part of a cluster, but zeppelin-env.sh does not load the module."

@@ -34,8 +34,8 @@ import org.apache.zeppelin.clustering.storage.remote.CopyStatus;
 import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
 
 /**
- * Registers the metrics, from whose descriptions docs/metrics.md is generated. Values are read when the metrics are
- * requested, so the suppliers must not block.
+ * Registers the metrics, from whose descriptions docs/metrics.md is generated. Values are read when
+ * the metrics are requested, so the suppliers must not block.
  *
  * <p>Only this class uses Micrometer. Its methods throw a {@link LinkageError} if Zeppelin has no
  * suitable version.
@@ -86,7 +86,10 @@ public final class ClusterMetrics {
         "reachable.members",
         "Members that this server can reach, including itself",
         () -> status.get().servers().size() - status.get().missing().size());
-    flag("majority", "1 if this server can reach a majority of the voters", () -> status.get().majority());
+    flag(
+        "majority",
+        "1 if this server can reach a majority of the voters",
+        () -> status.get().majority());
     gauge(
         "tolerated.failures",
         "Number of further voters that can fail before the cluster stops",
@@ -94,8 +97,15 @@ public final class ClusterMetrics {
     flag("leader", "1 if this server is the leader", () -> status.get().leading());
     flag("ready", "1 if this server is ready for users", ready);
     gauge("sessions", "Servers with a session", sessions::getAsInt);
-    counter("elections", "Elections since the cluster was created (the Raft term)", () -> status.get().term());
-    operations("commit", "Changes of the metadata by this server", "Changes of the metadata that failed or got no answer", commits);
+    counter(
+        "elections",
+        "Elections since the cluster was created (the Raft term)",
+        () -> status.get().term());
+    operations(
+        "commit",
+        "Changes of the metadata by this server",
+        "Changes of the metadata that failed or got no answer",
+        commits);
   }
 
   /**
@@ -105,7 +115,11 @@ public final class ClusterMetrics {
   public void notes(IntSupplier owned, IntSupplier browsers, OperationMetrics forwarded) {
     gauge("owned.notes", "Open notes that this server owns", owned::getAsInt);
     gauge("browsers", "Browsers that use notes through this server", browsers::getAsInt);
-    operations("forwarded.call", "Requests that were forwarded to the owning server of a note, until accepted or answered", "Forwarded requests that timed out or got no answer, not those denied", forwarded);
+    operations(
+        "forwarded.call",
+        "Requests that were forwarded to the owning server of a note, until accepted or answered",
+        "Forwarded requests that timed out or got no answer, not those denied",
+        forwarded);
   }
 
   /**
@@ -145,9 +159,14 @@ public final class ClusterMetrics {
 
   public void processes(ProcessMetrics processes) {
     operations(
-        "process.start", "Starts of interpreter processes on this server", "Starts that failed, also for lack of capacity", processes.starts());
+        "process.start",
+        "Starts of interpreter processes on this server",
+        "Starts that failed, also for lack of capacity",
+        processes.starts());
     counter(
-        "process.start.waits", "Starts for this server's users that waited for capacity", processes::waits);
+        "process.start.waits",
+        "Starts for this server's users that waited for capacity",
+        processes::waits);
     gauge(
         "process.waiting.starts",
         "Starts that are waiting for a server with capacity",
@@ -233,7 +252,10 @@ public final class ClusterMetrics {
         "storage.lost.notes",
         "Notes of which parts are on no reachable disk",
         () -> notes.get().getLostNotes());
-    gauge("storage.free.bytes", "Free disk space above zeppelin.cluster.notes.free.min.bytes", freeBytes::getAsLong);
+    gauge(
+        "storage.free.bytes",
+        "Free disk space above zeppelin.cluster.notes.free.min.bytes",
+        freeBytes::getAsLong);
   }
 
   /** For the scheduled backups of the cluster; the values are the same on all servers. */
@@ -262,7 +284,10 @@ public final class ClusterMetrics {
         "mirror.delay.seconds",
         "Time since the Git mirror was up to date, infinite before the first push",
         () -> seconds(delay.get()));
-    gauge("mirror.failures", "Failed pushes to the Git mirror since the last good one", failures::getAsLong);
+    gauge(
+        "mirror.failures",
+        "Failed pushes to the Git mirror since the last good one",
+        failures::getAsLong);
   }
 
   /** The values are not a number while the cluster has no copy in its remote storage. */
@@ -293,7 +318,8 @@ public final class ClusterMetrics {
         .register(registry);
   }
 
-  private void operations(String name, String description, String failures, OperationMetrics operations) {
+  private void operations(
+      String name, String description, String failures, OperationMetrics operations) {
     Timer timer =
         Timer.builder(PREFIX + name)
             .description(description)

@@ -30,8 +30,10 @@ final class MetricsPage {
       if (!name.isEmpty()) {
         String when = values(rule, "#");
         String advice = values(rule, "description:");
-        assertFalse(name + " needs a comment and a description", when.isEmpty() || advice.isEmpty());
-        table.append(row("`" + name + "`", values(rule, "severity:"), when, values(rule, "for:"), advice));
+        assertFalse(
+            name + " needs a comment and a description", when.isEmpty() || advice.isEmpty());
+        table.append(
+            row("`" + name + "`", values(rule, "severity:"), when, values(rule, "for:"), advice));
       }
     }
     return table.toString();
@@ -50,7 +52,8 @@ final class MetricsPage {
         rows.add(row("`" + name + "`", type.group(2), meaning, labels(scrape, name)));
       }
     }
-    return "\n## Metrics\n\n| metric | type | meaning | labels |\n|---|---|---|---|\n" + String.join("", rows);
+    return "\n## Metrics\n\n| metric | type | meaning | labels |\n|---|---|---|---|\n"
+        + String.join("", rows);
   }
 
   private static String labels(String scrape, String metric) {
