@@ -321,7 +321,8 @@
     <name>zeppelin.cluster.placement.threshold.together</name>
     <value>1</value>
     <description>For the policy together: CPU and memory usage, 0 to 1, above which a process
-      starts away from its home. 1: only the two thresholds above apply.</description>
+      starts away from its home, or waits if nobody watches its run. 1: only the two thresholds
+      above apply.</description>
   </property>
   <property>
     <name>zeppelin.cluster.placement.max</name>

@@ -127,6 +127,8 @@ public class RealFilesIT {
         Released.ROOT.toString(),
         site.shared("").toString());
     Files.copy(Path.of(Released.jar("978d03066")), site.shared("zeppelin-cluster-0.6.0.jar"));
+    // That release starts no process beside so many files.
+    user("rm many-*");
     user("/shared/dev/install.sh --jar /shared/zeppelin-cluster-0.6.0.jar" + SETTINGS);
     start("/opt/zeppelin");
     bob.run(1, "%sh echo w >new.csv; echo h >~/own.csv; sed -i s/old/edited/ ~/stock.csv")

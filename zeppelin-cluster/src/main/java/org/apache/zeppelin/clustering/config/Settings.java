@@ -385,7 +385,7 @@ public final class Settings {
           .same("zeppelin.cluster.placement.threshold.together", Types.THRESHOLD, "1")
           .text(
               "For the policy together: CPU and memory usage, 0 to 1, above which a process"
-                  + " starts away from its home. 1: only the two thresholds above apply.");
+                  + " starts away from its home, or waits if nobody watches its run. 1: only the two thresholds above apply.");
 
   public static final Setting<Integer> PLACEMENT_MAX =
       PLACEMENT

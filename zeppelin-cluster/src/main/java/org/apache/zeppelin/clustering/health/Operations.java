@@ -70,7 +70,8 @@ public final class Operations {
     PLACEMENT(
         "Placing interpreters",
         "to",
-        "Other servers start these processes instead, later and without the files of their home.",
+        "Other servers start these processes instead, later and without the files of their home."
+            + " Runs that nobody watches wait.",
         "Check Java, the interpreter, and the directories of logs and pids on the called server."),
     SEND(
         "Running paragraphs",

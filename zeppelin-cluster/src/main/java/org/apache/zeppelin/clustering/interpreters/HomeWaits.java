@@ -29,6 +29,8 @@ public final class HomeWaits {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(HomeWaits.class);
 
+  private static final String ELSEWHERE = "runs the process away from its home: restart it";
+
   private final Metadata metadata;
   private final Homes homes;
   private final ServerChoice choice;
@@ -138,7 +140,8 @@ public final class HomeWaits {
       Optional<AwayFromHomeException> away = process.flatMap(this::away);
       // The search for the process ends an unused warm one that is elsewhere.
       if (process.isPresent() && (away.isEmpty() || !WarmProcesses.isUnused(view, process.get()))) {
-        unlist();
+        away.ifPresentOrElse(
+            any -> list(Map.of(process.get().value().getLauncher(), ELSEWHERE)), this::unlist);
         return away;
       }
       try {
@@ -146,13 +149,17 @@ public final class HomeWaits {
         if (obstacles.isEmpty()) {
           return Optional.empty();
         }
-        listed = request;
-        waiting.waits(request.get(), restMillis(), obstacles);
+        list(obstacles);
         return Optional.of(ServerChoice.away(request.get(), obstacles));
       } catch (MetadataException e) {
         LOGGER.info("State of a home unknown, its start decides: {}", e.getMessage());
         return Optional.empty();
       }
+    }
+
+    private void list(Map<String, String> obstacles) {
+      listed = request;
+      waiting.waits(request.get(), restMillis(), obstacles);
     }
 
     private void unlist() {
@@ -169,14 +176,15 @@ public final class HomeWaits {
     private Optional<AwayFromHomeException> away(Row<ProcessEntry> process) {
       return Optional.ofNullable(process.value().getLauncher())
           .filter(any -> process.epoch() != usedEpoch)
-          .flatMap(launcher -> homes.missedBy(launcher, request.get().scopes()))
+          .flatMap(launcher -> homes.otherThan(launcher, request.get().scopes()))
           .map(
               home ->
                   new AwayFromHomeException(
                       request.get(),
                       "its process is not on "
                           + home
-                          + ". Restart the interpreter when that machine is online"));
+                          + ". Restart the interpreter"
+                          + (homes.isOnline(home) ? "" : " when that machine is online")));
     }
 
     /** True if a start for the job must use {@link GroupRequest#atHome}. */

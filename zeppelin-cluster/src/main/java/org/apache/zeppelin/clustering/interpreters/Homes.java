@@ -159,16 +159,6 @@ final class Homes {
         .filter(home -> !home.equals(Membership.host(server)));
   }
 
-  /**
-   * As {@link #otherThan}, but a process at the home of its own scope misses nothing. The
-   * interpreters of a note can have two homes, and its other notes need the process where it is.
-   */
-  Optional<String> missedBy(String launcher, Scopes scopes) {
-    List<String> ofScope = HomeEntries.machines(metadata.local(), scopes.own);
-    return otherThan(launcher, scopes)
-        .filter(any -> scopes.isolatedRun || ofScope.indexOf(Membership.host(launcher)) != 0);
-  }
-
   /** True if the server is at the home of the process, and no other one is online there. */
   boolean isLastAtHome(String server, Scopes scopes) {
     String machine = Membership.host(server);

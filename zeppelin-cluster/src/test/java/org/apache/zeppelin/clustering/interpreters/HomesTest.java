@@ -275,11 +275,12 @@ public class HomesTest {
   }
 
   @Test
-  public void aProcessAtItsOwnHomeServesANoteWithTwoHomes() throws IOException {
+  public void aProcessAtItsOwnHomeLacksTheFilesOfAnotherInterpreterOfTheNote() throws IOException {
     entries.set(Scopes.SHARED, "a");
     entries.set("ann", "b");
     assertEquals("b", start(byHand("ann", "M", PER_USER)));
-    assertEquals("", refusal(byHand("ann", "N", PER_USER, SHARED)));
+    assertEquals("", refusal(byHand("ann", "M", PER_USER)));
+    assertTrue(refusal(byHand("ann", "N", PER_USER, SHARED)).contains("its process is not on a"));
   }
 
   @Test
