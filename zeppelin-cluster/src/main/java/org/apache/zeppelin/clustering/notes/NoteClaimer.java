@@ -147,6 +147,11 @@ public final class NoteClaimer {
     }
   }
 
+  /** True if a claim on the note has failed, but can still be committed. Does not block. */
+  public boolean isUnanswered(String noteId) {
+    return unanswered.containsKey(noteId);
+  }
+
   /** Releases the claims that were committed after their requests had failed. */
   public void releaseUnanswered() {
     unanswered.keySet().forEach(this::releaseUnanswered);
@@ -244,8 +249,16 @@ public final class NoteClaimer {
     // The list can have the note before the result is here. A request for its path would claim it
     // again.
     synchronized (claims.monitor(noteId)) {
-      Result result = commitClaim(noteId, session, 0, with);
+      Result result;
+      try {
+        result = commitClaim(noteId, session, 0, with);
+      } catch (MetadataException e) {
+        unanswered.put(noteId, session);
+        releaseUnanswered(noteId);
+        throw e;
+      }
       if (result.getCode() == ResultCode.OK) {
+        unanswered.remove(noteId);
         claims.beginTaking(noteId);
         claims.put(noteId, new NoteClaims.Claim(session, result.getIndex()));
       }

@@ -134,12 +134,19 @@ public final class NoteReleaser {
     }
   }
 
-  /** Releases a note that could not be added, and its draft. Both may be committed later. */
-  public void releaseNew(String noteId) {
-    release(noteId);
-    retryingWriter.commit(
-        "release " + noteId,
-        List.of(Schema.NOTE_CLAIMS.remove(noteId), Schema.DRAFTS.remove(noteId)));
+  /**
+   * Releases a note that could not be added, unless another attempt has claimed it since.
+   *
+   * @param claim log index of the claim of the failed attempt
+   */
+  public void releaseNew(String noteId, long claim) {
+    synchronized (claims.monitor(noteId)) {
+      Optional<NoteClaims.Claim> own = claims.get(noteId).filter(it -> it.version() == claim);
+      if (own.isPresent()) {
+        // Also while a write hangs: the caller reports a failure, and does not keep the note.
+        giveBack(noteId, writer.end(noteId).orElse(own.get()));
+      }
+    }
   }
 
   /** Deletes the entries of a claim on several notes. Does not block. */
@@ -162,8 +169,12 @@ public final class NoteReleaser {
     retryingWriter.commit("release " + noteId, releasing(noteId, claim));
   }
 
-  /** Returns the command that releases the note, unless its entry has changed since the claim. */
+  /**
+   * Returns the commands that release the note, unless its entry has changed since the claim. A
+   * draft ends with its claim, because no later owner has its text.
+   */
   private static List<Command> releasing(String noteId, NoteClaims.Claim claim) {
-    return List.of(Schema.NOTE_CLAIMS.remove(noteId, claim.version()));
+    return List.of(
+        Schema.NOTE_CLAIMS.remove(noteId, claim.version()), Schema.DRAFTS.remove(noteId));
   }
 }

@@ -67,10 +67,11 @@ final class MemberImports implements FileImport.Member {
   }
 
   @Override
-  public void add(Note note, AuthenticationInfo user, NewNote first) throws IOException {
-    tree.add(note, user, first);
+  public long add(Note note, AuthenticationInfo user, NewNote first) throws IOException {
+    long claim = tree.add(note, user, first);
     // Pages can still show a removed note that had this id, and other permissions.
     notes.pages.subscriptions.endUnpermitted(note.getId());
+    return claim;
   }
 
   @Override

@@ -7,13 +7,14 @@ import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.junit.Test;
 
@@ -26,12 +27,17 @@ public class NoteReleaserTest {
   private final NoteReleaser releaser =
       new NoteReleaser(mock(Metadata.class), notes, claims, writer, retryingWriter);
 
-  /** Its claim may be committed later. A server that has a claim cannot be removed. */
+  /** A failed import can end after its repetition has begun. */
   @Test
-  public void theClaimOfANoteThatWasNotAddedIsDeletedWithoutKnowingIt() {
+  public void aFailedAdditionReleasesOnlyItsOwnClaim() {
+    claims.put("n", new NoteClaims.Claim("session", 2));
     when(writer.end("n")).thenReturn(Optional.empty());
-    releaser.releaseNew("n");
-    verify(retryingWriter).commit("release n", List.of(Commands.delete("note/n")));
+    releaser.releaseNew("n", 1);
+    verifyNoInteractions(writer, retryingWriter);
+
+    releaser.releaseNew("n", 2);
+    verify(retryingWriter)
+        .commit("release n", List.of(Schema.NOTE_CLAIMS.remove("n", 2), Schema.DRAFTS.remove("n")));
   }
 
   @Test

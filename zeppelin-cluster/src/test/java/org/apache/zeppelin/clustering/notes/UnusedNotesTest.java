@@ -24,6 +24,8 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.Before;
 import org.junit.Test;
@@ -98,6 +100,26 @@ public class UnusedNotesTest {
     claimer.releaseUnanswered();
 
     assertEquals(Set.of("used"), claimed());
+  }
+
+  @Test
+  public void aDraftThatIsCommittedAfterItsRequestHasFailedIsReleased() {
+    List<Command> late = new ArrayList<>();
+    metadata.beforeNextCommit(
+        commands -> {
+          late.addAll(commands);
+          throw new MetadataException("no answer");
+        });
+    Command draft =
+        Command.tree(new TreeCommand(TreeStep.DRAFT, "n").setPath("/n").setSession(SESSION));
+    assertThrows(MetadataException.class, () -> claimer.create("n", SESSION, List.of(draft)));
+    metadata.commit(late).join();
+    assertEquals(Set.of("n"), metadata.paths().keySet());
+
+    claimer.releaseUnanswered();
+
+    assertEquals(Set.of(), claimed());
+    assertEquals(Set.of(), metadata.paths().keySet());
   }
 
   @Test

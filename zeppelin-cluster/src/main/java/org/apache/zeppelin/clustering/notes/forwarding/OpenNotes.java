@@ -203,6 +203,13 @@ public final class OpenNotes implements AutoCloseable {
   public void start() {
     owners.addListener(reopener::moved);
     owners.addListener((noteId, index) -> pageMoves.reset(noteId));
+    owners.addListener(
+        (noteId, index) -> {
+          // The path of a failed addition must be free when the user tries again.
+          if (claimer.isUnanswered(noteId)) {
+            cleaning.wake();
+          }
+        });
     owners.start();
     watch = metadata.watch(remoteBrowsers);
     abandonedWatch = metadata.watch(abandoned);

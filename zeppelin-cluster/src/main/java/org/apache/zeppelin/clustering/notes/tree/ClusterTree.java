@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.notes.tree;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -76,8 +77,9 @@ public final class ClusterTree {
    * session.
    *
    * @param load puts the note into memory
+   * @return the log index of the claim
    */
-  public void add(String noteId, String path, OwnerAction load) throws IOException {
+  public long add(String noteId, String path, OwnerAction load) throws IOException {
     String session = session();
     if (metadata.local().notes().size() >= maxNotes) {
       throw new IOException(
@@ -88,21 +90,21 @@ public final class ClusterTree {
     }
     TreeCommand draft = new TreeCommand(TreeStep.DRAFT, noteId).setPath(path).setSession(session);
     openNotes.requests().adds(noteId);
-    // A request without an answer may have been committed.
-    boolean unused = true;
+    OptionalLong unused = OptionalLong.empty();
     try {
       Result result = openNotes.claimer().create(noteId, session, List.of(Command.tree(draft)));
-      unused = result.getCode() == ResultCode.OK;
+      if (result.getCode() == ResultCode.OK) {
+        unused = OptionalLong.of(result.getIndex());
+      }
       follow(result);
       load.run();
-      unused = false;
+      unused = OptionalLong.empty();
+      return result.getIndex();
     } catch (MetadataException e) {
       throw new IOException("The note cannot be added now: " + e.getMessage(), e);
     } finally {
       openNotes.claimer().created(noteId);
-      if (unused) {
-        openNotes.releaser().releaseNew(noteId);
-      }
+      unused.ifPresent(claim -> openNotes.releaser().releaseNew(noteId, claim));
     }
   }
 

@@ -103,8 +103,10 @@ public final class FileImport implements ClusterActions.Import {
     /** Returns the permissions with the names as this cluster spells them. */
     Permission normalized(Permission permission);
 
-    /** Adds a note as a draft. Its first save creates it. */
-    void add(Note note, AuthenticationInfo user, NewNote first) throws IOException;
+    /**
+     * Adds a note as a draft, and returns the log index of its claim. Its first save creates it.
+     */
+    long add(Note note, AuthenticationInfo user, NewNote first) throws IOException;
 
     /** Locks a note that this server owns. */
     void lock(String noteId) throws IOException;
@@ -270,7 +272,7 @@ public final class FileImport implements ClusterActions.Import {
 
   private void add(NewNote first, JsonObject json, AuthenticationInfo user) throws IOException {
     Note note = parse(first.id(), first.path(), json.toString());
-    member.add(note, user, first);
+    long claim = member.add(note, user, first);
     boolean saved = false;
     try {
       notes.saveNote(note, user);
@@ -282,7 +284,7 @@ public final class FileImport implements ClusterActions.Import {
     } finally {
       if (!saved) {
         // No later save can read the revisions of this request.
-        member.openNotes().releaser().releaseNew(first.id());
+        member.openNotes().releaser().releaseNew(first.id(), claim);
       }
     }
     member.imported(first.id(), true);

@@ -86,12 +86,15 @@ public final class TreeActions {
     add(note, user, first.with(ParagraphUsers.ofNew(note.getId(), user)));
   }
 
-  /** The same, for a note with other permissions, or with a history. */
-  public void add(Note note, AuthenticationInfo user, NewNote first) throws IOException {
+  /**
+   * The same, for a note with other permissions, or with a history. Returns the log index of its
+   * claim.
+   */
+  public long add(Note note, AuthenticationInfo user, NewNote first) throws IOException {
     String path = NoteTree.normal(note.getPath());
     StoragePath.requireNote(path);
     try {
-      tree.add(
+      return tree.add(
           note.getId(),
           path,
           () -> {

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
@@ -14,15 +15,18 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
@@ -30,6 +34,10 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
@@ -68,6 +76,11 @@ public class TreeActionsTest {
   private OpenNotes openNotes;
   private TreeActions actions;
 
+  /** While this is set, writes with retries wait in {@link #queued}. */
+  private boolean cutOff;
+
+  private final List<List<Command>> queued = new ArrayList<>();
+
   /** The saved name of each note, by id. */
   private final Map<String, String> saved = new HashMap<>();
 
@@ -94,7 +107,14 @@ public class TreeActionsTest {
     doAnswer(call -> ZeppelinTree.skipsStorage()).when(hooked).save(any(), any());
     local = new ZeppelinTree(new NoteManager(hooked), Releases.present(), (moved, gone) -> {});
     follower = new TreeFollower(metadata, local);
-    RetryingWriter retrying = (key, commands) -> metadata.commit(commands);
+    RetryingWriter retrying =
+        (key, commands) -> {
+          if (!cutOff) {
+            return metadata.commit(commands);
+          }
+          queued.add(commands);
+          return new CompletableFuture<>();
+        };
     openNotes =
         new OpenNotes(
             metadata,
@@ -213,6 +233,39 @@ public class TreeActionsTest {
     assertEquals(Set.of(), ids(Schema.NOTE_CLAIMS));
     create("2", "/x");
     assertTree(Map.of("2", "/x"));
+  }
+
+  @Test
+  public void theLateReleaseOfAFailedAdditionSparesItsRepetitionOnAnotherServer() {
+    cutOff = true;
+    metadata.loseNextAnswer();
+    assertRefused("cannot be added now", () -> draft("1", "/x"));
+    metadata.apply(Commands.expire(InMemoryMetadata.SESSION), Commands.open("of b", "b"));
+    metadata.apply(
+        Schema.NOTE_CLAIMS.put("1", new NoteEntry("b", "of b"), "of b"),
+        Command.tree(new TreeCommand(TreeStep.DRAFT, "1").setPath("/x").setSession("of b")));
+
+    assertQueuedReleaseSpares("1");
+  }
+
+  /** A release whose answer was lost is sent again. */
+  @Test
+  public void theLateReleaseOfAFailedAdditionSparesItsRepetitionInTheSameSession()
+      throws IOException {
+    cutOff = true;
+    doThrow(new IOException("failed")).doNothing().when(member).addDraft(any());
+    assertRefused("failed", () -> draft("1", "/x"));
+    queued.forEach(commands -> metadata.commit(commands).join());
+    draft("1", "/x");
+
+    assertQueuedReleaseSpares("1");
+  }
+
+  private void assertQueuedReleaseSpares(String noteId) {
+    assertFalse(queued.isEmpty());
+    queued.forEach(commands -> metadata.commit(commands).join());
+    assertEquals(Set.of(noteId), ids(Schema.NOTE_CLAIMS));
+    assertEquals(Set.of(noteId), ids(Schema.DRAFTS));
   }
 
   @Test
