@@ -38,17 +38,25 @@ public final class OldNoteParts {
     return areOfDraft(key -> view.get(key).orElse(null), noteId);
   }
 
-  /** A draft has got its permissions with its claim. The import marks no note as opened. */
+  /**
+   * A draft has got its permissions with its claim, or later from a server of release 0.6.0. The
+   * import commits permissions before any claim, and marks no note as opened.
+   */
   private static boolean areOfDraft(Function<String, Entry> entries, String noteId) {
     Entry store = entries.apply(Schema.NOTE_STORE.key(""));
     Entry opened = entries.apply(Schema.OPENED_NOTES.key(noteId));
     Entry permission = entries.apply(Schema.PERMISSIONS.key(noteId));
     // The notes of a shared storage were opened before the cluster had its own.
-    return store != null
-        && opened != null
-        && opened.getVersion() > store.getEpoch()
-        && (entries.apply(Schema.CONTENTS.key(noteId)) != null
-            || (permission != null && permission.getVersion() == opened.getVersion()));
+    if (store == null || opened == null || opened.getVersion() <= store.getEpoch()) {
+      return false;
+    }
+    // Each further attempt raises the version.
+    long firstClaim =
+        opened.getEpoch() > store.getEpoch() ? opened.getEpoch() : opened.getVersion();
+    return entries.apply(Schema.CONTENTS.key(noteId)) != null
+        || (permission != null
+            && (permission.getEpoch() >= firstClaim
+                || permission.getVersion() == opened.getVersion()));
   }
 
   /** Call this after the conversion of the tree. */

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -123,6 +124,34 @@ public class NoteRowsTest {
     metadata.apply(whole("n"));
     assertEquals(age, metadata.local().row(Schema.PERMISSIONS, "n").orElseThrow().epoch());
     assertEquals(List.of(), NoteRows.violations(metadata.local()));
+  }
+
+  /** During an upgrade, release 0.6.0 gives permissions to each draft that has none. */
+  @Test
+  public void permissionsThatADraftHasGotLaterAreNotAwaited() {
+    Command opened = Schema.OPENED_NOTES.put("repeated", Flag.SET);
+    metadata.apply(Schema.OPENED_NOTES.put("failed", Flag.SET), opened);
+    metadata.apply(
+        Schema.PERMISSIONS.put("failed", OPEN), Schema.PERMISSIONS.put("repeated", OPEN));
+    metadata.apply(opened);
+    for (String noteId : List.of("failed", "repeated")) {
+      assertEquals(
+          Optional.empty(), new FirstPermissions(metadata.local(), true).ofAwaited(noteId));
+    }
+    upgrade();
+
+    assertEquals(Set.of(), ids(Schema.PERMISSIONS));
+    assertEquals(Set.of(), ids(Schema.AWAITED_NOTES));
+  }
+
+  @Test
+  public void aNoteOfTheImportStaysAwaitedAfterAClaimAndAnUnlock() {
+    metadata.apply(Schema.PERMISSIONS.put("n", NoteLock.WITHOUT_FILE.entry()));
+    metadata.apply(Schema.OPENED_NOTES.put("n", Flag.SET));
+    metadata.apply(Schema.PERMISSIONS.put("n", OPEN));
+    upgrade();
+
+    assertEquals(Set.of("n"), ids(Schema.AWAITED_NOTES));
   }
 
   /** It has got its permissions with its claim, like a draft. */
