@@ -79,6 +79,12 @@ public final class OldNoteParts {
     }
   }
 
+  /** Whether the conversion has made this removed note. It has no owner who could see it. */
+  public static boolean isUnfinishedRestore(RemovedEntry note) {
+    return note.getPath().startsWith(FOLDER)
+        && NoteLock.of(note.getPermission().getOwners()).isPresent();
+  }
+
   /** The permissions were those of one file, and must not pass to the next file with this id. */
   private static void keepText(OldTree.Entries entries, String noteId, long nowMillis) {
     Entry content = entries.get(Schema.CONTENTS.key(noteId));

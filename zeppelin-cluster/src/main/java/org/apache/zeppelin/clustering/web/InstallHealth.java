@@ -11,10 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.install.PublishedLines;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.migration.OldNoteParts;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 
@@ -25,6 +28,7 @@ import org.apache.zeppelin.clustering.words.Words;
 final class InstallHealth {
 
   private final Set<String> lockedNotes = new HashSet<>();
+  private final Set<String> unfinishedRestores = new TreeSet<>();
 
   /** The view of the last call; null before the first. */
   private MetadataView seen;
@@ -40,6 +44,7 @@ final class InstallHealth {
     NoteRows.WITH_PERMISSIONS.forEach(table -> changed.addAll(view.changedSince(seen, table)));
     changed.forEach(lockedNotes::remove);
     changed.stream().filter(id -> FormerPermissions.isLocked(view, id)).forEach(lockedNotes::add);
+    ofUnfinishedRestores(view).ifPresent(statements::add);
     seen = view;
     long locked = lockedNotes.size();
     if (locked > 0) {
@@ -84,6 +89,34 @@ final class InstallHealth {
     statements.addAll(ofSettings(view, names));
     ofLogins(view, names.keySet()).ifPresent(statements::add);
     return statements;
+  }
+
+  private Optional<Statement> ofUnfinishedRestores(MetadataView view) {
+    for (String noteId : view.changedSince(seen, Schema.REMOVED_NOTES)) {
+      unfinishedRestores.remove(noteId);
+      view.value(Schema.REMOVED_NOTES, noteId)
+          .filter(OldNoteParts::isUnfinishedRestore)
+          .ifPresent(any -> unfinishedRestores.add(noteId));
+    }
+    if (unfinishedRestores.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Statement.of(
+            Level.WARNING,
+            "An earlier release did not finish the restore of "
+                + Words.count(unfinishedRestores.size(), "note")
+                + ".",
+            "Such a note is a locked removed note, and expires after zeppelin.cluster.history.removed.ms.",
+            "Repeat 'zeppelin-cluster restore BACKUP --only ID' for each of these ids: "
+                + String.join(", ", unfinishedRestores)
+                + ".",
+            "Without a backup, run 'zeppelin-cluster removed --restore ID' as the user in "
+                + StricterSettings.OWNER_ROLE
+                + ", which all servers must set. This user can also delete the note with --purge.",
+            "The note comes back locked. Unlock it with "
+                + FormerPermissions.UNLOCK
+                + ", as the warning about locked notes then describes."));
   }
 
   private static Optional<Statement> ofLogins(MetadataView view, Set<String> servers) {
