@@ -139,8 +139,6 @@ public final class RequestContext {
     if (postponed) {
       drafts.add(noteId);
       saved.put(noteId, null);
-      // A request that fails does not complete.
-      all.saver.changed(noteId);
     }
     return postponed;
   }
@@ -204,6 +202,11 @@ public final class RequestContext {
 
   void endAnnouncement() {
     announced.ifPresent(withdraw -> all.saver.whenSaved(requester.noteId(), any -> withdraw.run()));
+  }
+
+  /** Schedules the postponed saves of a request that has failed, and so did not complete. */
+  void endDrafts() {
+    drafts.forEach(all.saver::changed);
   }
 
   void endEdit() {

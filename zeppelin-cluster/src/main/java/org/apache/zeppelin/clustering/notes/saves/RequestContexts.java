@@ -83,12 +83,13 @@ public final class RequestContexts {
     return request == null ? new RequestContext(this) : request;
   }
 
-  /** Ends the request of the calling thread, without a further save or receipt. */
+  /** Ends the request of the calling thread, without a receipt. Only a postponed save follows. */
   public void end() {
     reads.end(current());
     current().endEdit();
     current().endStart();
     current().endAnnouncement();
+    current().endDrafts();
     current().turn().discard();
     current.remove();
   }

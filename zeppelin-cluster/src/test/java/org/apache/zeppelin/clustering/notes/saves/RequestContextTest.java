@@ -220,9 +220,11 @@ public class RequestContextTest {
   }
 
   @Test
-  public void theNewNoteOfAFailedRequestIsSavedAtTheNextTick() {
+  public void theNewNoteOfAFailedRequestIsSavedOnlyAfterItsEnd() {
     contexts.begin().addsNote();
     assertTrue(contexts.current().postponesSave(NOTE, false));
+    ticks(1);
+    assertEquals(List.of(), stored);
     contexts.end();
     ticks(1);
     assertEquals(List.of(""), stored);
