@@ -12,6 +12,7 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -105,6 +106,15 @@ public final class ClusterTree {
     } finally {
       openNotes.claimer().created(noteId);
       unused.ifPresent(claim -> openNotes.releaser().releaseNew(noteId, claim));
+    }
+  }
+
+  /** Returns the tree with all changes that were committed before this call. */
+  public NoteTree latest() throws IOException {
+    try {
+      return metadata.latest().notes();
+    } catch (MetadataException e) {
+      throw unchangeable(e.getMessage());
     }
   }
 

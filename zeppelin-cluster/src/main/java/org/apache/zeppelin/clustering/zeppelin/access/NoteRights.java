@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterAccess;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -84,8 +85,17 @@ public final class NoteRights {
     return access::listingEnds;
   }
 
-  /** The error for a user who changes a folder with this many notes of others. */
-  public static NotPermittedException notOwner(int foreign) {
+  /**
+   * The error for a user who changes a folder with this many notes of others. That number includes
+   * the drafts, which have no owners yet.
+   */
+  public static IOException notOwner(NoteTree tree, String folder, int foreign) {
+    long drafts =
+        tree.in(folder).keySet().stream().filter(id -> tree.draftSession(id).isPresent()).count();
+    if (foreign <= drafts) {
+      return new IOException(
+          "The folder was not changed: a note is being added to it. Try again in a moment");
+    }
     return new NotPermittedException(
         "Insufficient privileges: "
             + (foreign == 1

@@ -94,10 +94,11 @@ public final class MessageGate {
    * @throws NotPermittedException if it would change a note of another user
    */
   List<String> admitFolderChange(String folder, TicketContainer.Entry user) throws IOException {
-    Set<String> all = metadata.latest().notes().in(folder).keySet();
+    NoteTree tree = metadata.latest().notes();
+    Set<String> all = tree.in(folder).keySet();
     List<String> own = rights.allowed(Right.OWN, all, names(user));
     if (own.size() < all.size() && (own.isEmpty() || !NoteTree.isInTrash(folder))) {
-      throw NoteRights.notOwner(all.size() - own.size());
+      throw NoteRights.notOwner(tree, folder, all.size() - own.size());
     }
     return own;
   }

@@ -231,9 +231,9 @@ public final class TreeActions {
   }
 
   /** Returns only if the refusal is no error: the trash can be empty. */
-  private static void refuseFolder(String folder, TreeRefusedException refusal) throws IOException {
+  private void refuseFolder(String folder, TreeRefusedException refusal) throws IOException {
     if (refusal.reason() == TreeRefusal.NOT_OWNER) {
-      throw NoteRights.notOwner(Integer.parseInt(refusal.detail()));
+      throw NoteRights.notOwner(tree.latest(), folder, Integer.parseInt(refusal.detail()));
     }
     if (refusal.reason() == TreeRefusal.PATH_TAKEN) {
       throw new IOException(

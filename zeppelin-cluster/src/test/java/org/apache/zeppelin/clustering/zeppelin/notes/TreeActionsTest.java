@@ -364,6 +364,23 @@ public class TreeActionsTest {
   }
 
   @Test
+  public void aFolderWithADraftCanBeChangedAfterItsFirstSave() throws IOException {
+    Note note = draft("1", "/team/x");
+    stored("2", "/team/y");
+    when(member.actor(USER)).thenReturn(Optional.of(Set.of("ann")));
+    metadata.setOwners("2", "bob");
+    assertRefused("Insufficient privileges", () -> actions.moveFolder("/team", "/b", USER));
+
+    metadata.setOwners("2", "ann");
+    assertRefused("a note is being added", () -> actions.moveFolder("/team", "/b", USER));
+    assertRefused("a note is being added", () -> actions.removeFolder("/team", USER));
+    actions.save(note, USER);
+    metadata.setOwners("1", "ann");
+    actions.moveFolder("/team", "/b", USER);
+    assertTree(Map.of("1", "/b/x", "2", "/b/y"));
+  }
+
+  @Test
   public void notesOfOthersInTheTrashOrAtTheNewPathHinderNobody() throws IOException {
     stored("1", "/~Trash/scratch/a");
     stored("2", "/scratch/b");
