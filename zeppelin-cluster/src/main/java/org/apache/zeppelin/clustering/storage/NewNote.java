@@ -41,6 +41,7 @@ public final class NewNote {
   private Revisions revisions = sink -> {};
   private HistoryBackup versions = HistoryBackup.none();
   private Optional<StoredRevision> nameOfText = Optional.empty();
+  private Optional<String> creator = Optional.empty();
 
   /**
    * @param path gets a suffix if it is taken. A draft keeps the path that it has
@@ -65,6 +66,12 @@ public final class NewNote {
     return this;
   }
 
+  /** Names the author of the first text, which gets a version if another user replaces it. */
+  public NewNote createdBy(String user) {
+    creator = Optional.ofNullable(user);
+    return this;
+  }
+
   NewNote withNameOfText(StoredRevision name) {
     nameOfText = Optional.of(name);
     return this;
@@ -84,6 +91,10 @@ public final class NewNote {
 
   public Revisions revisions() {
     return revisions;
+  }
+
+  Optional<String> creator() {
+    return creator;
   }
 
   List<Command> rows() {

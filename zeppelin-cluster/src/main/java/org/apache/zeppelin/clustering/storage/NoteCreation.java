@@ -97,7 +97,7 @@ final class NoteCreation {
     Optional<NewNote> note = draft(noteId);
     boolean created = note.isPresent() && create(note.get(), claim, Streamed.of(text));
     if (created) {
-      history.created(noteId, claim);
+      history.created(noteId, claim, note.get().creator());
     }
     drafts.remove(noteId);
     return created;

@@ -231,8 +231,10 @@ public final class NoteVersions {
             .isEmpty();
   }
 
-  /** Call this after the first save of an open note. Its next edit needs no version. */
-  void created(String noteId, long claim) {
+  /** Call this after the first save of an open note. Its creator's next edit needs no version. */
+  void created(String noteId, long claim, Optional<String> creator) {
+    // As a script, so that a program which creates a note and then fills it causes no version.
+    creator.ifPresent(user -> announce(noteId, VersionCause.EDIT, user));
     PendingChanges changes = pendingOf(noteId);
     changes.saved(changes.all(), true, claim, nanoTicker.getAsLong());
   }

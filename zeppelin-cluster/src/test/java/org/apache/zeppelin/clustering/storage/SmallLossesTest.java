@@ -72,6 +72,19 @@ public class SmallLossesTest {
   }
 
   @Test
+  public void theFirstTextIsKeptOnlyIfAnotherUserReplacesIt() throws IOException {
+    for (String user : List.of("ann", "bob")) {
+      note.close();
+      note = new VersionedNote(folder.newFolder().toPath(), Format.UNDERSTOOD);
+      note.create(VersionedNote.ofAnn("/clone").createdBy("ann"), text("select 1"));
+      change(user, PAGE, text("select 2"));
+      assertEquals(
+          user.equals("ann") ? List.of() : List.of("Before bob replaced text: " + text("select 1")),
+          note.shown());
+    }
+  }
+
+  @Test
   public void aScriptKeepsTheTextOfAPersonButNotItsOwn() throws IOException {
     change("ann", PAGE, text("by hand"));
     change("ann", SCRIPT, text("first"));

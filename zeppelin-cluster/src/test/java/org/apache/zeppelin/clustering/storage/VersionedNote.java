@@ -123,10 +123,16 @@ final class VersionedNote implements AutoCloseable {
 
   /** As Ann's request does it, with a draft. */
   void create(String path, String text) throws IOException {
+    create(ofAnn(path), text);
+  }
+
+  void create(NewNote note, String text) throws IOException {
     long claim = claim();
     metadata.apply(
-        new TreeCommand(TreeStep.DRAFT, ID).setPath(path).setSession(InMemoryMetadata.SESSION));
-    creation.addDraft(ofAnn(path));
+        new TreeCommand(TreeStep.DRAFT, ID)
+            .setPath(note.path())
+            .setSession(InMemoryMetadata.SESSION));
+    creation.addDraft(note);
     creation.saveDraft(ID, claim, text.getBytes(UTF_8));
   }
 

@@ -83,7 +83,7 @@ public final class TreeActions {
   /** Adds a user's new note as a draft. Its first save creates it. */
   public void add(Note note, AuthenticationInfo user) throws IOException {
     NewNote first = new NewNote(note.getId(), note.getPath(), member.firstPermission(user).entry());
-    add(note, user, first.with(ParagraphUsers.ofNew(note.getId(), user)));
+    add(note, user, first.createdBy(user.getUser()).with(ParagraphUsers.ofNew(note.getId(), user)));
   }
 
   /**
