@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.access;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -10,7 +10,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -79,10 +78,12 @@ public final class PermissionFollower implements AutoCloseable {
    */
   public synchronized void flush(boolean doubted) throws IOException {
     MetadataView view = metadata.local();
-    for (Table<?> table : List.of(Schema.PERMISSIONS, Schema.AWAITED_NOTES, Schema.COPY_REMOVED)) {
-      for (String noteId : view.changedSince(flushed, table)) {
-        copy(noteId);
-      }
+    for (String noteId :
+        Iterables.concat(
+            view.changedSince(flushed, Schema.PERMISSIONS),
+            view.changedSince(flushed, Schema.AWAITED_NOTES),
+            view.changedSince(flushed, Schema.COPY_REMOVED))) {
+      copy(noteId);
     }
     flushed = view;
     if (doubted && onlyFlushes.getAsBoolean()) {

@@ -327,7 +327,7 @@ public final class Schema {
           .isPartOfNote()
           .backup(REBUILT)
           .onRename(RenameRule.ownStep())
-          .writtenBy("access", "storage", "migration")
+          .writtenBy("access", "storage")
           .about("who may do what with a note");
 
   public static final Table<PermissionEntry> AWAITED_NOTES =
@@ -336,7 +336,7 @@ public final class Schema {
           .isPartOfNote()
           .backup(DROPPED)
           .onRename(RenameRule.kept())
-          .writtenBy("access", "migration")
+          .writtenBy("access")
           .about("the permissions of a note that the first import has not brought yet");
   public static final Table<PermissionEntry> LAST_PERMISSIONS =
       table("last-permission/<note>", struct(PermissionEntry.class))

@@ -100,7 +100,7 @@ public class SchemaUseTest {
 
   /**
    * A package that writes through a variable counts as a writer of each table that it assigns or
-   * passes on.
+   * passes on, also as the result of {@link NoteRows#permissionTable}.
    */
   private static Set<String> actualWrites() {
     Set<String> indirect =
@@ -112,7 +112,10 @@ public class SchemaUseTest {
     for (MainFile file : files) {
       Stream<MatchResult> tables = DIRECT_WRITE.matcher(file.code).results();
       if (indirect.contains(file.packageName())) {
-        String withoutReads = READ.matcher(file.code).replaceAll("");
+        String withoutReads =
+            READ.matcher(file.code)
+                .replaceAll("")
+                .replace("NoteRows.permissionTable", "Schema.PERMISSIONS, Schema.AWAITED_NOTES");
         tables = Stream.concat(tables, PASSED_ON.matcher(withoutReads).results());
       }
       tables.forEach(table -> writes.add(file.packageName() + " writes " + table.group(1)));
