@@ -111,6 +111,7 @@ public class RealFilesIT {
     }
     ann.post(1, "/cluster/backup", Map.of("directory", "/backup/first"));
     assertEquals("ERROR", bob.run(1, "%sh ls /backup/first/notebook").code);
+    startBesideAHungMount();
     stop();
     String export = "zeppelin-cluster export /opt/zeppelin/cluster ";
     assertHas(user("! " + export + "/data/export && test ! -e /data/export"), "could read");
@@ -243,6 +244,23 @@ public class RealFilesIT {
       }
       // The next processes cannot use Landlock.
       site.run(ROOT, "mount --bind /bin/false /usr/bin/perl");
+    }
+  }
+
+  /** No program answers the requests of this mount. First with bubblewrap, then with Landlock. */
+  private void startBesideAHungMount() throws Exception {
+    site.run(
+        ROOT,
+        "set -e; mkdir /home/zeppelin/hung; mknod /dev/hung c 10 229; exec 3<>/dev/hung;"
+            + " mount -ic -t fuse -o fd=3,rootmode=40000,user_id=1000,group_id=1000,allow_other"
+            + " hung /home/zeppelin/hung; setsid -f sleep infinity >/dev/null 2>&1");
+    for (String next : List.of("while umount /usr/bin/perl; do :; done", ":")) {
+      for (String interpreter : List.of("sh", "md")) {
+        ann.put(1, "/interpreter/setting/restart/" + interpreter, null);
+      }
+      assertEquals("tuesday", bob.run(1, "%sh cat orders.csv").success());
+      assertHas(bob.run(1, "%md text").success(), "text");
+      site.run(ROOT, next);
     }
   }
 
