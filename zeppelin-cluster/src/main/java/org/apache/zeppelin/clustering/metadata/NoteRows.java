@@ -91,6 +91,6 @@ public final class NoteRows {
             .forEach(table -> found.add("note " + noteId + " also has " + table.key(noteId)));
       }
     }
-    return found;
+    return List.copyOf(found);
   }
 }

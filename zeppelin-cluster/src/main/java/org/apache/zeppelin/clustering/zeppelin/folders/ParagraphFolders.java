@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.folders;
 
+import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Setting;
@@ -55,7 +55,7 @@ public final class ParagraphFolders {
   public ParagraphFolders(Config settings, ServerFiles files) {
     this.settings = settings;
     this.files = files;
-    this.server = Suppliers.memoize(files::paths)::get;
+    this.server = Suppliers.memoize(files::paths);
   }
 
   public ServerFiles files() {
