@@ -11,6 +11,7 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
@@ -32,7 +33,7 @@ public class PermissionFollowerTest {
   private final AppliedLog log = new AppliedLog();
   private final ManualReconciler clock = new ManualReconciler(log.metadata());
   private final LocalPermissions local = mock(LocalPermissions.class);
-  private MetadataListener listener;
+  private final List<MetadataListener> listeners = new ArrayList<>();
   private int saves;
   private boolean besideCopy;
 
@@ -42,7 +43,7 @@ public class PermissionFollowerTest {
     when(log.metadata().watch(any()))
         .thenAnswer(
             call -> {
-              listener = call.getArgument(0);
+              listeners.add(call.getArgument(0));
               return watch;
             });
 
@@ -63,8 +64,7 @@ public class PermissionFollowerTest {
     assertEquals(1, saves);
 
     for (int i = 0; i < 12; i++) {
-      listener.changed(0, Keys.permission("n" + i), Optional.empty(), Optional.empty());
-      clock.pass(5_000);
+      follow("n" + i);
     }
     assertEquals(3, saves);
     clock.runDuring(follower::close);
@@ -114,7 +114,9 @@ public class PermissionFollowerTest {
   }
 
   private void follow(String noteId) {
-    listener.changed(0, Keys.permission(noteId), Optional.empty(), Optional.empty());
+    for (MetadataListener listener : listeners) {
+      listener.changed(0, Keys.permission(noteId), Optional.empty(), Optional.empty());
+    }
     clock.pass(5_000);
   }
 

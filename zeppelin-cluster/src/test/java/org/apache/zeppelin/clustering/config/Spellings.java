@@ -138,6 +138,17 @@ public final class Spellings {
 
   private static Spellings ofText(String key, long n, Path home) {
     String stray = "\"@\"|'@'|@\"|\u201c@\u201d|\u201e@\u201c|@ # comment|@\u00a0|\u200b@|\ufeff@";
+    String noFolder = "data|.@|~@|$HOME@|/$USER@|host:@|file://@|@/*|@:r|@ /b|@;/b|@:/b|" + stray;
+    if (key.endsWith(".interpreter.home")) {
+      return new Spellings("/home" + n, "/home" + n, "@|@/", "@,/b|@:ro|@ b|" + noFolder);
+    }
+    if (key.endsWith(".interpreter.folders")) {
+      return new Spellings(
+          "/b:ro,/my data" + n,
+          "/my data" + n,
+          "@,/b:ro|/b/:RO, @/|@:rw,/b:ro,",
+          "@,b|@,none|@,@:ro|@,\"/b\"|" + noFolder);
+    }
     if (key.endsWith(".working.dir")) {
       String folder = "/my data" + n;
       return new Spellings(

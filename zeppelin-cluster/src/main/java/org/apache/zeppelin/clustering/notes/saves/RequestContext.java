@@ -206,7 +206,9 @@ public final class RequestContext {
 
   /** Schedules the postponed saves of a request that has failed, and so did not complete. */
   void endDrafts() {
-    drafts.forEach(all.saver::changed);
+    for (String noteId : drafts) {
+      all.saver.changed(noteId);
+    }
   }
 
   void endEdit() {

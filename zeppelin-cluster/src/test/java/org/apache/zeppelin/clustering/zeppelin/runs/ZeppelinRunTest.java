@@ -132,7 +132,7 @@ public class ZeppelinRunTest {
     doAnswer(call -> stops.add(checksLeft.get())).when(runs).stopProcesses(any(), any());
     when(runs.owns(any())).thenReturn(true);
     when(control.givesUp()).thenReturn(true);
-    ZeppelinRun run = new ZeppelinRun(runs, note, null, user, setup, true);
+    ZeppelinRun run = new ZeppelinRun(runs, note, Run.builder("r", "n").build(), user, setup, true);
     run.execute("p", control);
     run.stopProcesses();
 
