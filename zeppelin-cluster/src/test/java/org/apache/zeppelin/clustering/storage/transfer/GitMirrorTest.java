@@ -209,8 +209,8 @@ public class GitMirrorTest {
   private void save(String noteId, String path, String text) {
     ContentEntry pointer = pointers.computeIfAbsent(noteId, any -> new ContentEntry());
     pointer.setNote(segment(text.getBytes(UTF_8)));
-    notes.put(Keys.content(noteId), EntryValue.content(pointer.deepCopy()));
     notes.move(noteId, path);
+    commit(Commands.put(Keys.content(noteId), EntryValue.content(pointer.deepCopy())));
   }
 
   private void checkpoint(String noteId, String message, String author) {
