@@ -36,12 +36,14 @@ final class ConfinementCheck {
   private final Config settings;
   private final ServerAccount account;
   private final ConfinedLaunches launches;
+  private final FolderProposal proposal;
   private final boolean remoteNotes;
 
   ConfinementCheck(ClusterSettings server) {
     this.settings = server.config();
     this.account = ServerAccount.of(server.zeppelin(), settings);
     this.launches = new ConfinedLaunches(server.zeppelin(), settings, account.files());
+    this.proposal = new FolderProposal(settings, account.files());
     this.remoteNotes = server.storage().isRemote();
   }
 
@@ -67,7 +69,8 @@ final class ConfinementCheck {
       findings.note("Interpreter processes are confined with " + launches.check());
       folders(keys, findings);
     } catch (ParagraphFolders.RefusedFolder e) {
-      findings.problem(e.getMessage() + ".", undecided ? List.of() : proposal());
+      boolean proposes = !undecided && proposal.helpsWith(e.folder());
+      findings.problem(e.getMessage() + ".", proposes ? proposal() : List.of());
     } catch (IOException e) {
       findings.problem(e.getMessage() + ".");
     }
@@ -90,7 +93,7 @@ final class ConfinementCheck {
 
   private List<String> readProposal() {
     try {
-      return new FolderProposal(settings, account.files()).lines(account.name());
+      return proposal.lines(account.name());
     } catch (IOException e) {
       return List.of("No values are proposed: " + e.getMessage());
     }

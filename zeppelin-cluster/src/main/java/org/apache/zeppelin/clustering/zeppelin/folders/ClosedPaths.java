@@ -65,8 +65,8 @@ public final class ClosedPaths {
   private static String sentences(List<String> closed, boolean usesFiles) {
     return "This paragraph names "
         + Words.names(closed, "and")
-        + ". On the servers, paragraphs have no access there, so the place seems missing or"
-        + " forbidden. "
+        + ".\nOn the servers, paragraphs have no access there, so the place seems missing or"
+        + " forbidden.\n"
         + (usesFiles
             ? "Use your home (~), or ask an administrator to add the folder to "
                 + Settings.INTERPRETER_FOLDERS

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.FolderList;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -42,7 +43,8 @@ public final class FolderProposal {
           "bin|lib|conf|interpreter(-list|\\.json)?|plugins|scripts|licenses|k8s|logs|run|webapps"
               + "|local-repo|helium(\\.json)?|recovery|cluster|LICENSE|NOTICE|README\\.md"
               + "|notebook(-authorization\\.json)?|credentials\\.json|shiro\\.ini|configuration\\.xsl"
-              + "|log4j.*\\.properties2?|zeppelin-(web|env|site|cluster).*|.*\\.template");
+              + "|log4j.*\\.properties2?|zeppelin-(web|env|site|cluster).*|.*\\.template"
+              + "|.*\\.written-by-.*");
 
   private static final Pattern PROPERTY =
       Pattern.compile("\"name\": \"([^\"]+\",\\s*\"value\": \"[^\"]+)");
@@ -60,6 +62,16 @@ public final class FolderProposal {
     this.files = files;
   }
 
+  /** Whether a refused folder could be opened after a move of the server's account. */
+  public boolean helpsWith(Path refused) {
+    Path real = RealPath.of(refused).path();
+    return unmovedAccount().filter(home -> RealPath.of(home).path().startsWith(real)).isPresent();
+  }
+
+  private Optional<Path> unmovedAccount() {
+    return files.account().filter(home -> !home.equals(Path.of(NEW_ACCOUNT)));
+  }
+
   /**
    * Returns lines for an administrator.
    *
@@ -68,7 +80,7 @@ public final class FolderProposal {
   public List<String> lines(String user) throws IOException {
     Set<Path> named = namedPaths();
     ServerPaths moved = files.pathsAfterMove();
-    Optional<Path> used = files.account().filter(home -> isUsed(home, named));
+    Optional<Path> used = unmovedAccount().filter(home -> isUsed(home, named));
     Optional<Path> home =
         used.filter(it -> moved.conflict(RealPath.of(it).path(), Access.WRITABLE).isEmpty());
     ServerPaths server = home.isPresent() ? moved : files.paths();
@@ -111,7 +123,9 @@ public final class FolderProposal {
         .ifPresent(
             why -> lines.add(used.get() + " cannot be the home of paragraphs. It " + why + "."));
     lines.add("From the files and notes of this machine, these values follow for install.sh:");
-    lines.add("  --set " + Settings.INTERPRETER_HOME + "=" + text(home.stream()));
+    boolean hasMoved = !files.account().equals(unmovedAccount());
+    String value = hasMoved ? "THE_FORMER_HOME_OF_" + user : text(home.stream());
+    lines.add("  --set " + Settings.INTERPRETER_HOME + "=" + value);
     lines.add("  --set " + Settings.INTERPRETER_FOLDERS + "=" + text(folders.stream()));
     lines.add(
         "Add the folders whose paths your notes compute. Relative paths lead to the home of"
@@ -147,7 +161,9 @@ public final class FolderProposal {
             + NEW_ACCOUNT
             + " {} +",
         "  usermod -d " + NEW_ACCOUNT + " " + user,
-        "Each paragraph can then read " + old + ", so move passwords out of it.");
+        "Each paragraph can then read " + old + ", so move passwords out of it.",
+        "Programs that ignore the variable HOME, such as ssh and sqlite3, no longer find their"
+            + " settings there.");
   }
 
   private void searchPath(String variable, List<String> lines) {
@@ -228,10 +244,13 @@ public final class FolderProposal {
         .flatMap(NamedPrograms::settingsOf)
         .forEach(sources::add);
     for (Path source : sources) {
-      try (Stream<Path> all =
-          Files.exists(source) ? Files.walk(RealPath.of(source).path()) : Stream.empty()) {
+      Path top = RealPath.of(source).path();
+      try (Stream<Path> all = Files.exists(source) ? Files.walk(top) : Stream.empty()) {
         for (Path file : all.filter(FolderProposal::hasText).collect(Collectors.toList())) {
-          read(file, topFolders, named);
+          // The tutorials have paths of their authors' machines.
+          if (!FormerPermissions.isExample("/" + top.relativize(file))) {
+            read(file, topFolders, named);
+          }
         }
       } catch (UncheckedIOException e) {
         throw e.getCause();

@@ -40,9 +40,16 @@ public final class ParagraphFolders {
   public static final class RefusedFolder extends IOException {
     private static final long serialVersionUID = 1;
 
+    private final transient Path folder;
+
     private RefusedFolder(Path folder, Setting<?> setting, String why) {
       super(
           "The folder " + folder + " (" + setting + ") cannot be opened for paragraphs. It " + why);
+      this.folder = folder;
+    }
+
+    public Path folder() {
+      return folder;
     }
   }
 

@@ -74,6 +74,37 @@ public class FolderDecisionTest {
     assertTrue(text, text.endsWith("open folder:\n  TOP/account/config.yaml\n"));
   }
 
+  @Test
+  public void neitherTutorialsNorFilesOfTheModuleAreProposed() throws IOException {
+    site.file("zeppelin/conf/interpreter.json.written-by-host1_6000", "");
+    site.file("zeppelin/notebook/Spark Tutorial/Basics_2A94M5J1Z.zpln", "'TOP/account/x'");
+    String text = proposal();
+    assertTrue(text, text.contains("interpreter.home=none\n"));
+    assertFalse(text, text.contains("written-by"));
+    site.file("zeppelin/notebook/Sales_2AAAAAAAA.zpln", "'TOP/account/x'");
+    assertTrue(proposal(), proposal().contains("interpreter.home=TOP/account\n"));
+  }
+
+  @Test
+  public void theAccountIsMovedOnceAndOnlyIfItIsInTheWay() throws IOException {
+    FolderProposal unmoved = new FolderProposal(site.settings, site.files());
+    assertTrue(unmoved.helpsWith(site.top.resolve("account")));
+    assertTrue(unmoved.helpsWith(site.top));
+    assertFalse(unmoved.helpsWith(site.top.resolve("zeppelin")));
+
+    Path account = Path.of("/var/lib/zeppelin-account");
+    Path conf = site.top.resolve("zeppelin/conf");
+    site.file("zeppelin/notebook/Sales_2AAAAAAAA.zpln", "'" + account + "/x'");
+    FolderProposal moved =
+        new FolderProposal(
+            site.settings,
+            new ServerFiles(site.zeppelin, site.settings, conf, List.of(account), List.of()));
+    assertFalse(moved.helpsWith(account));
+    String text = String.join("\n", moved.lines("zeppelin"));
+    assertFalse(text, text.contains("usermod"));
+    assertTrue(text, text.contains("interpreter.home=THE_FORMER_HOME_OF_zeppelin\n"));
+  }
+
   private void linkAsRelease060() throws IOException {
     site.file("account/orders.csv", "old");
     site.file("account/stock.csv", "old");
