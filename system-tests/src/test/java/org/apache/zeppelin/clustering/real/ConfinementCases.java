@@ -101,11 +101,14 @@ public class ConfinementCases {
 
   @Test
   public void zeppelinsUserGetsTheStatusWithoutALoginButNoParagraphDoes() throws Exception {
-    String status =
-        TOOLS.replace("$PWD", DISK) + "zeppelin-cluster status --local /opt/zeppelin 2>&1";
+    // A paragraph can bring the program with it.
+    String tools = TOOLS.replace("$PWD", DISK).replace("/opt/", "/tmp/");
+    String status = tools + "zeppelin-cluster status --local /opt/zeppelin 2>&1";
     for (int machine : MACHINES) {
+      on(machine, "cp -rLT /opt/zeppelin-cluster /tmp/zeppelin-cluster");
       assertHas(on(machine, status), "leader");
       String said = shell("on" + machine, status);
+      on(machine, "rm -r /tmp/zeppelin-cluster");
       assertHas(said, "Cannot ");
       assertFalse(said, said.contains("leader"));
     }
