@@ -469,6 +469,17 @@ scenario('a typed cron expression is saved with the other settings, also unsaved
   assert.deepEqual([cron, looknfeel, tab.told], ['0 0 2 * * ?', 'report', []]);
 });
 
+scenario('a typed cron expression names a user, and keeps the one that the schedule has', (world, tab) => {
+  Object.assign(tab.exchange.login, {principal: 'ann', roles: '["admin"]'});
+  tab.exchange.typedSchedule('0 0 2 * * ?');
+  world.settle();
+  Object.assign(tab.exchange.login, {principal: 'bob', roles: '[]'});
+  tab.exchange.typedSchedule('0 0 3 * * ?');
+  world.settle();
+  const {cron, cronExecutingUser, cronExecutingRoles} = world.owner.note.config;
+  assert.deepEqual([cron, cronExecutingUser, cronExecutingRoles], ['0 0 3 * * ?', 'ann', '["admin"]']);
+});
+
 scenario('settings and form values of the note are joined, and a run needs the values that it saw', (world, tab, colleague) => {
   const set = (page, config, noteParams) => {
     page.send('NOTE_UPDATE', {id: 'n', config});

@@ -176,12 +176,14 @@ export class Exchange {
 
   /**
    * Saves an expression from the clock menu. The new interface sends only its presets.
+   * Like them, this names a user unless the schedule has one, because Zeppelin requires that.
    * @param {string} cron
    */
   typedSchedule(cron) {
     if (this.edits && !this.edits.hidden) {
       const {title, config} = this.edits.fields(WHOLE_NOTE);
-      this.fromPage({op: 'NOTE_UPDATE', data: {id: this.edits.note.id, name: title, config: {...config, cron: cron.trim()}}, ...this.login});
+      const user = config?.cronExecutingUser ? {} : {cronExecutingUser: this.login?.principal, cronExecutingRoles: this.login?.roles};
+      this.fromPage({op: 'NOTE_UPDATE', data: {id: this.edits.note.id, name: title, config: {...config, ...user, cron: cron.trim()}}, ...this.login});
     }
   }
 
