@@ -42,6 +42,9 @@ final class Bubblewrap implements Mechanism {
         command.addAll(List.of("--symlink", link.getValue().toString(), link.getKey().toString()));
       }
     }
+    folders.detours().stream()
+        .filter(folder -> folders.access(folder) == Access.CLOSED)
+        .forEach(folder -> command.addAll(List.of("--dir", folder.toString())));
     command.addAll(last);
     command.addAll(List.of("--chdir", "/", "--"));
     return command;

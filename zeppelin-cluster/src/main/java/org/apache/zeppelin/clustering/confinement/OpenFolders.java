@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +50,7 @@ public final class OpenFolders {
   private final ServerPaths server;
   private final NavigableMap<Path, Access> rules = new TreeMap<>();
   private final NavigableMap<Path, Path> links = new TreeMap<>();
+  private final Set<Path> detours = new TreeSet<>();
 
   /** Why a folder inside one of the system is closed. */
   private final NavigableMap<Path, String> covered = new TreeMap<>();
@@ -131,6 +134,7 @@ public final class OpenFolders {
 
   private void add(RealPath folder, Access access) {
     links.putAll(folder.links());
+    detours.addAll(folder.detours());
     if (access(folder.path()).compareTo(access) < 0) {
       rules.put(folder.path(), access);
     }
@@ -162,6 +166,11 @@ public final class OpenFolders {
   /** The links that lead to open folders, with their texts. */
   NavigableMap<Path, Path> links() {
     return Collections.unmodifiableNavigableMap(links);
+  }
+
+  /** See {@link RealPath#detours}. */
+  Set<Path> detours() {
+    return Collections.unmodifiableSet(detours);
   }
 
   /** Present if a folder inside an open one must be closed, such as "/etc has /etc/keys, ...". */

@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** The place to which a path leads, and the links on the way. The path need not exist. */
 public final class RealPath {
@@ -15,6 +17,7 @@ public final class RealPath {
   private static final int MAX_LINKS = 40;
 
   private final Map<Path, Path> links = new LinkedHashMap<>();
+  private final Set<Path> detours = new HashSet<>();
   private final Path path;
   private int followed;
 
@@ -37,9 +40,17 @@ public final class RealPath {
     return Collections.unmodifiableMap(links);
   }
 
+  /** The folders that the path or one of its links leaves again with "..". */
+  Set<Path> detours() {
+    return Collections.unmodifiableSet(detours);
+  }
+
   private Path walk(Path folder, Path names) {
     Path present = names.isAbsolute() ? names.getRoot() : folder;
     for (Path name : names) {
+      if (name.endsWith("..")) {
+        detours.add(present);
+      }
       Path next = present.resolve(name).normalize();
       present = Files.isSymbolicLink(next) && followed++ < MAX_LINKS ? follow(next) : next;
     }

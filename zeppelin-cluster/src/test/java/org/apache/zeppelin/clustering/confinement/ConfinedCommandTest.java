@@ -85,6 +85,13 @@ public class ConfinedCommandTest {
   }
 
   @Test
+  public void aNameMayLeadThroughAClosedFolderAndBack() throws IOException {
+    Files.delete(top.resolve("current"));
+    Files.createSymbolicLink(top.resolve("current"), Path.of("keys/../data"));
+    assertEquals("data/raw/a\n", run("cat current/raw/a keys/secret; ls keys"));
+  }
+
+  @Test
   public void whatIsNotOpenIsNeitherReadNorWritten() throws IOException {
     assertEquals(
         "rates/b\n",
