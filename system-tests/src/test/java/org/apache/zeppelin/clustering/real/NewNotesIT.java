@@ -133,7 +133,7 @@ public class NewNotesIT {
         ann.put(1, paragraph, Map.of("text", "%md for all " + i));
       }
     }
-    Path backup = FOLDER.newFolder().toPath().resolve("backup");
+    Path backup = ClosedFolder.at(FOLDER.newFolder().toPath().resolve("backup"));
     ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
     ann.delete(1, "/notebook/" + note);
     ann.delete(1, "/cluster/removed/" + note);

@@ -151,7 +151,9 @@ final class RollingRestart {
               + " on its machine: see 'zeppelin-cluster processes' and 'zeppelin-cluster stop'");
     }
     phase = Phase.RETURN;
-    formerProcesses = onMachine;
+    // The process of a single run, such as a scheduled one, ends by itself.
+    formerProcesses =
+        onMachine.stream().filter(name -> !name.contains("-isolated-")).collect(Collectors.toSet());
     formerStart = server.get("startTime").text();
     return new Step(Kind.RESTART, current, "");
   }

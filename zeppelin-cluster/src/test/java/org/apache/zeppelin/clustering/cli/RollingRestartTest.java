@@ -56,6 +56,16 @@ public class RollingRestartTest {
     expect(Kind.FAIL, "a:1", next(server("a", "ONLINE", 2), others));
   }
 
+  @Test
+  public void theProcessOfOneRunMayEndByItself() {
+    String others = server("b", "ONLINE", 1) + "," + server("c", "ONLINE", 1);
+    expect(Kind.DRAIN, "a:1", next(server("a", "ONLINE", 1), others));
+    List<Json> drained = items("[" + server("a", "DRAINING", 1, EMPTY) + "," + others + "]");
+    String process = "[{'interpreterGroupId':'sh-isolated-N-2027','pid':7,'machine':'a:1'}]";
+    expect(Kind.RESTART, "a:1", restart.next(drained, items(process)));
+    expect(Kind.DRAIN, "b:1", next(server("a", "ONLINE", 2), others));
+  }
+
   private Step withProcessOn(String machine, String... servers) {
     String process = "[{'interpreterGroupId':'sh','pid':7,'machine':'" + machine + ":1'}]";
     return restart.next(items("[" + String.join(",", servers) + "]"), items(process));
