@@ -64,7 +64,7 @@ public class AdministratorCases {
       ann.call(1, "DELETE", "/cluster/servers/" + ann.id(2) + "/drain", null);
     }
 
-    Path backup = SHARED.dir().resolve("backup-without-a-login");
+    Path backup = ClosedFolder.at(SHARED.dir().resolve("backup-without-a-login")).toRealPath();
     local(0, "backup", backup.toString());
     assertHas(Shell.run("find", backup.toString(), "-name", "*.zpln"), note);
     assertHas(local(5, "backup", "relative"), "absolute");
