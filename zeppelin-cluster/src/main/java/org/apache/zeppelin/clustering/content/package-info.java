@@ -16,5 +16,29 @@
  *       it.
  *   <li>A server deletes a segment only if no pointer needs it at this log index or a later one.
  * </ol>
+ *
+ * <h2>Saving a note</h2>
+ *
+ * <p>The replicas are the servers whose disks count for a save, usually the voters. A small change
+ * is one log entry: the pointer with a patch. A save needs a segment for a difference above 16 KiB,
+ * and if its last text cannot be read. So does a note above 16 MiB, because a read with a patch
+ * holds two copies of the text. The steps are:
+ *
+ * <ol>
+ *   <li>The owner cuts the JSON into chunks, puts the new ones into a segment, and sends it to all
+ *       replicas at once. Each answers after an fsync.
+ *   <li>When a majority has the segment, the owner commits the pointer and answers the user. The
+ *       request also requires the version of the replicas.
+ * </ol>
+ *
+ * <p>A revision is a former pointer, so the owner folds the patch first. The list of revisions is
+ * stored like a note, and keeps the segments of all revisions.
+ *
+ * <p>Do not undo:
+ *
+ * <ul>
+ *   <li><b>Keep the list of versions in the pointer of the text.</b> With two rows, a late commit
+ *       of one could name a segment that the commit of the other has let the servers delete.
+ * </ul>
  */
 package org.apache.zeppelin.clustering.content;
