@@ -45,7 +45,7 @@
     <!-- Only for tests. -->
     <spark.version>4.3.0</spark.version>
     <spark.scala.version>2.13</spark.scala.version>
-    <!-- See "Do not undo" in docs/design/metadata.md before an upgrade. -->
+    <!-- Read the Javadoc of the package metadata.raft before an upgrade. -->
     <ratis.version>3.3.0</ratis.version>
     <thrift.version>0.25.0</thrift.version>
     <bytebuddy.version>1.18.18-jdk5</bytebuddy.version>

@@ -40,5 +40,26 @@
  *   <li><b>Keep the list of versions in the pointer of the text.</b> With two rows, a late commit
  *       of one could name a segment that the commit of the other has let the servers delete.
  * </ul>
+ *
+ * <h2>Versions</h2>
+ *
+ * <ul>
+ *   <li>A version is a text that was committed. That of a run differs only by the run's inputs and
+ *       results. The exception is the version with the unsaved changes of a stop.
+ *   <li>A change and its version are one commit. A change is saved alone only if a reachable
+ *       majority cannot store the list of versions.
+ *   <li>A reader who is no owner sees a version only if the permissions named that user or role
+ *       while the note had that text, or if the user has caused it. "Everybody" counts only while
+ *       the note has no owners ({@code VersionReaders}).
+ *   <li>A small loss gets a version by who replaces whose work ({@code Author}). The owner
+ *       remembers only the authors since the last version of the whole note, so it may keep a
+ *       needless one. A new owner remembers nobody, and keeps one at the first change.
+ *   <li>After a purge, the segments of a note contain only parts of the texts that stay, or that
+ *       the note had during the purge. Saves do not wait while a purge copies the history.
+ *   <li><b>Read the announced changes after the text is serialized</b> ({@code PendingChanges}).
+ *       Otherwise a save can have a deletion, but not its version.
+ *   <li><b>Use no timer for the version after a pause.</b> The note itself has the text until the
+ *       next change, and a timer would end with its server.
+ * </ul>
  */
 package org.apache.zeppelin.clustering.content;

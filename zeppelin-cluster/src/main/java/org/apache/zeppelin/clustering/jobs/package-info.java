@@ -37,5 +37,25 @@
  * <p>A process without the module's jar takes no ids. The next owner then gets the paragraph's
  * latest result if it was saved as RUNNING, and otherwise ends a sent job with the reason. Each
  * step of a run needs one more save there.
+ *
+ * <p>A job also keeps the default interpreter, the switch "enabled", and the Angular variables that
+ * it uses as {@code ${name}}. It sees the values that the code of earlier jobs has changed. A
+ * {@code z.run} or {@code z.runNote} that no server confirms raises an error in its caller. The
+ * process keeps a result for {@code zeppelin.interpreter.result.cache}, which the module sets to
+ * 3600 s if it is absent.
+ *
+ * <p>Do not undo these decisions, besides those in docs/design/jobs.md:
+ *
+ * <ul>
+ *   <li><b>Save the end of a job before the next one is sent.</b> Otherwise the next owner could
+ *       send a job that has failed unsent after its successor.
+ *   <li><b>Send a paragraph again only with the same id, and ask for the existing job.</b> A paused
+ *       owner may still send it. It would then run twice, and the second run would delete the
+ *       output of the first.
+ *   <li><b>Ask again after an answer without a result</b> ({@code ParagraphSends}). Zeppelin's
+ *       {@code Job.isTerminated} can be true for a job that is starting, and the hook that corrects
+ *       this is not in the process. The second request needs a {@code
+ *       zeppelin.interpreter.result.cache} above 0.
+ * </ul>
  */
 package org.apache.zeppelin.clustering.jobs;

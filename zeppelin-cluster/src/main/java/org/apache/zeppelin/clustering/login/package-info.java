@@ -9,5 +9,33 @@
  *
  * <p>An idle login ends after its timeout, the interval at which its use is written, and 5 minutes
  * for different clocks.
+ *
+ * <h2>Records</h2>
+ *
+ * <ul>
+ *   <li>{@code login/<digest>} is a session of Shiro, in named fields. The objects of pac4j and PAM
+ *       are JSON, encrypted with a key that is derived from the session's id.
+ *   <li>{@code token/<digest>} has the principals and the expiry of an API token. The token has 256
+ *       random bits, so its digest is a plain SHA-256.
+ *   <li>{@code lock-out/<user>} names a user, in lower case, whose logins, jobs, firings and
+ *       warm-ups all servers refuse.
+ * </ul>
+ *
+ * <p>The websocket ticket is a digest of the session's id, and the key of the entry is a digest of
+ * the ticket. All servers therefore issue the same ticket, and the log reveals neither. Zeppelin
+ * gets only placeholders, because it writes tickets to its log file.
+ *
+ * <p>Each server looks up roles in its own Shiro configuration, and caches them for 10 s.
+ *
+ * <h2>Do not undo</h2>
+ *
+ * <ul>
+ *   <li><b>Give Shiro no cache for sessions.</b> One server would accept sessions that have ended
+ *       on another.
+ *   <li><b>End background programs only at a lock-out.</b> A plain server lets them survive a
+ *       restart of their interpreter. They have lost their parent, so each server finds them by an
+ *       inherited variable ({@code UserMarks}).
+ *   <li><b>Delete expired tokens by no timer.</b> One wrong clock would delete them all.
+ * </ul>
  */
 package org.apache.zeppelin.clustering.login;

@@ -44,5 +44,8 @@
  *       storage. With a mirror but no copy, it can do so even while the original runs. After {@code
  *       take-over}, the original writes its notes again, and keeps the texts of the clone.
  * </ul>
+ *
+ * <p>Restarted disks elect a leader before they commit anything, so two logs never continue the
+ * same life. Messages for administrators call another lineage "another history of this cluster".
  */
 package org.apache.zeppelin.clustering.outside;

@@ -17,5 +17,18 @@
  * requested epoch. It ends with the session of either server. Three calls to a process never use
  * one, and contain nothing secret: the check whether it lives, the request to end, and the request
  * to report to another manager.
+ *
+ * <p>A call may have any size up to {@code zeppelin.cluster.rpc.call.max.bytes}, and a large one
+ * delays no other. The error of a failed call tells whether it may have been executed. Such a call
+ * is repeated only if that is harmless.
+ *
+ * <p>Do not undo:
+ *
+ * <ul>
+ *   <li><b>Confirm the TLS handshake with one byte</b> ({@code TlsHandshake}). Otherwise a refused
+ *       call would count as one that may have been executed.
+ *   <li><b>Create a TLS context for each connection.</b> A resumed session does not check the
+ *       certificates again, even if the secret was replaced.
+ * </ul>
  */
 package org.apache.zeppelin.clustering.rpc;

@@ -7,5 +7,13 @@
  * may act for the cluster. {@link Servers} is the interface for other packages.
  *
  * <p>Time is measured by the monotonic clock of one machine and never compared between machines.
+ *
+ * <p>A server opens its session when its Zeppelin is ready. A heartbeat takes no lock of Zeppelin:
+ * it sends the last report that a task has collected.
+ *
+ * <ul>
+ *   <li><b>Keep the load of servers in the leader's memory.</b> Otherwise each change would be a
+ *       log entry. A new leader has all loads after one heartbeat.
+ * </ul>
  */
 package org.apache.zeppelin.clustering.servers;

@@ -15,5 +15,15 @@
  * <p>Precode runs in the warm-up. The Angular variables that it binds to a note are lost if the
  * first note has saved ones, because Zeppelin can send those only by replacing all. Spark's ids of
  * jobs and RDDs start at higher numbers after a warm-up.
+ *
+ * <p>Do not undo these decisions about the speed of a start:
+ *
+ * <ul>
+ *   <li><b>Use no class data sharing.</b> An archive is slow to create, and any process could
+ *       replace it. JDK 17 rejects it if Spark's {@code conf} has any file.
+ *   <li><b>Give Spark drivers no JVM options.</b> C1 alone or a low priority of C2 shortens the
+ *       start, but can slow long jobs. Thresholds, exclusions and preloading gain less than starts
+ *       vary.
+ * </ul>
  */
 package org.apache.zeppelin.clustering.warm;

@@ -11,5 +11,17 @@
  *
  * <p>The owner passes a REST call to its own resources, without HTTP. The first server polls for
  * the answer of a call that waits for a run, and thus detects the loss of the owner.
+ *
+ * <p>When the claim on a note ends, each server opens the note again for its browsers, and one
+ * becomes the next owner.
+ *
+ * <p>Do not undo:
+ *
+ * <ul>
+ *   <li><b>Show notes again after each new session.</b> The objects that represent a server's
+ *       browsers end with its session.
+ *   <li><b>Number the calls of each {@code BrowserOutbox} under a new name.</b> Otherwise messages
+ *       after a new session are taken for repetitions.
+ * </ul>
  */
 package org.apache.zeppelin.clustering.notes.forwarding;

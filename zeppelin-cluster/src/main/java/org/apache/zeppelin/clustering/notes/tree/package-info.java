@@ -7,5 +7,14 @@
  *
  * <p>A removal waits for the owners of its notes, at most for the timeout of a session, because an
  * owner answers pages without the leader.
+ *
+ * <p>A command for a folder names the user who must own its notes, so rights and paths are those of
+ * one log index. The commit of a removal also deletes the note's rows in all tables that declare
+ * {@code endsWithNote}.
+ *
+ * <ul>
+ *   <li><b>Keep notes in memory when a user reloads the list.</b> Zeppelin 0.10 replaces every
+ *       note, which loses paragraphs and aborts runs.
+ * </ul>
  */
 package org.apache.zeppelin.clustering.notes.tree;

@@ -12,5 +12,27 @@
  *
  * <p>A client without the script gets Pong frames in place of heartbeats, for the timeout of nginx.
  * After a change of the owner, it gets the whole note.
+ *
+ * <p>The script marks each message with its kind, an id of the page, the round and a number. A
+ * change that has waited carries only what the user has changed. If what it relied on has changed,
+ * the user is told. A page that shows an earlier version sends no change, except "Set revision" for
+ * that version.
+ *
+ * <p>Do not undo these decisions, here or in the script:
+ *
+ * <ul>
+ *   <li><b>Send without waiting</b> ({@code PageLinks.send}). Zeppelin 0.11 waits for each browser,
+ *       so a suspended laptop would delay all others.
+ *   <li><b>Let the server send the heartbeats of a page.</b> A connection handles one message at a
+ *       time, so a PING would wait behind a code completion that starts Spark.
+ *   <li><b>Count ticks in the page, not time.</b> After a sleep, the clock says that the server was
+ *       silent, although the page did not listen.
+ *   <li><b>Read only editors that the user has typed in.</b> A new editor is empty for a moment,
+ *       which looks like a deletion.
+ *   <li><b>Hold back errors until the receipt.</b> The classic interface shows each error in a
+ *       dialog, which takes the focus.
+ *   <li><b>Show only the answer to an editor's last {@code EDITOR_SETTING}.</b> A classic editor
+ *       asks before it has its text, and again with it. It takes the next answer for both requests.
+ * </ul>
  */
 package org.apache.zeppelin.clustering.zeppelin.pages;
