@@ -51,17 +51,15 @@ nav:
   - docs/operations.md
   - docs/writing-notes.md
   - Plan a cluster:
-      - docs/sizing.md
+      - docs/interpreters.md
       - docs/performance.md
       - docs/differences.md
   - Install it:
       - docs/installation.md
-      - docs/load-balancer.md
       - docs/logins.md
       - docs/docker.md
       - docs/kubernetes.md
   - Fit it to your site:
-      - docs/run-modes.md
       - docs/hadoop.md
       - docs/kerberos.md
       - docs/copy.md

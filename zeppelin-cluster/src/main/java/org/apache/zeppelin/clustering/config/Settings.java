@@ -110,7 +110,7 @@ public final class Settings {
           .text(
               "Maximum memory of all interpreter processes that were started for one user,"
                   + " including starts under way. A process counts with its measured or its"
-                  + " expected memory, whichever is higher (docs/sizing.md). A start beyond the"
+                  + " expected memory, whichever is higher (docs/interpreters.md). A start beyond the"
                   + " limit fails, unless it is the user's only process. 0: no limit.");
 
   public static final Setting<Boolean> WARM =
@@ -426,7 +426,7 @@ public final class Settings {
           .text(
               "Memory that interpreter processes must leave free on the machine or in the"
                   + " container; at most a tenth of its memory. The server kills the process that"
-                  + " grows into this reserve (docs/sizing.md). 0: only the kernel kills when"
+                  + " grows into this reserve (docs/interpreters.md). 0: only the kernel kills when"
                   + " memory runs out.");
 
   public static final Setting<Integer> IDLE_CPU_PERCENT =
