@@ -218,11 +218,9 @@ public abstract class CompanyLogin {
     return write(sessions + example(heading, "ini") + example("Logins", "ini"), addresses);
   }
 
-  /** The first block of this language below the heading, in the pages about logins. */
+  /** The first block of this language below the heading, in the page about logins. */
   static String example(String heading, String language) throws IOException {
-    String page =
-        Files.readString(Balancer.conf("../docs/logins.md"))
-            + Files.readString(Balancer.conf("../docs/kerberos.md"));
+    String page = Files.readString(Balancer.conf("../docs/logins.md"));
     Matcher block =
         Pattern.compile("(?s)# " + heading + "\n.*?```" + language + "\n(.*?)```").matcher(page);
     assertTrue("The manual has no example for " + heading, block.find());

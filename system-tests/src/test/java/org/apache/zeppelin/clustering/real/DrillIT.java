@@ -68,9 +68,9 @@ public class DrillIT {
   private static final String FIRST_START = "installation.md#first-start";
   private static final String BY_HAND = "installation.md#install-it-by-hand";
   private static final String UPGRADE = "upgrade.md#upgrade-the-module";
-  private static final String LOCK_OUT = "users.md#lock-a-user-out";
-  private static final String END_LOGIN = "users.md#when-a-login-ends";
-  private static final String RENAME = "users.md#rename-a-user";
+  private static final String LOCK_OUT = "operations.md#lock-a-user-out";
+  private static final String END_LOGIN = "operations.md#when-a-login-ends";
+  private static final String RENAME = "operations.md#rename-a-user";
   private static final String NEW_KEY = "security.md#replace-the-key-of-the-credentials";
 
   private static final int SERVERS = 3;

@@ -22,17 +22,15 @@ public class ProceduresTest {
           "disasters.md",
           "installation.md",
           "operations.md",
-          "second-user.md",
           "security.md",
-          "upgrade.md",
-          "users.md");
+          "upgrade.md");
 
   /** The sections with one block that {@link DrillIT} does not type, and why. */
   private static final Map<String, String> EXCEPTIONS =
       Map.of(
           "installation.md#packages", "only a part of a command; there is no package to test with",
           "installation.md#java", "a line of a file; ReleaseIT runs processes on another Java",
-          "second-user.md#a-second-user", "HiddenSecretCases runs it, with its own paths",
+          "security.md#a-second-user", "HiddenSecretCases runs it, with its own paths",
           "security.md#what-is-in-the-jar", "it downloads a database from the internet",
           "upgrade.md#in-kubernetes", "KubernetesIT runs it");
 

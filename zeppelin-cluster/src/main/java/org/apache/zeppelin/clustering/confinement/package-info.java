@@ -19,5 +19,9 @@
  *   <li>Java 11 cannot call Landlock, and {@code setpriv} can only from util-linux 2.40. A few
  *       lines of Perl make the three calls.
  * </ul>
+ *
+ * <p>The server uses the first mechanism that can enforce the list. Landlock before its version 9
+ * does not close sockets. So bubblewrap comes first there, if the account can use Docker or has a
+ * systemd of its own. Under bubblewrap, other users and groups appear as {@code nobody}.
  */
 package org.apache.zeppelin.clustering.confinement;

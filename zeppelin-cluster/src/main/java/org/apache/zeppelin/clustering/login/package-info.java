@@ -37,5 +37,17 @@
  *       inherited variable ({@code UserMarks}).
  *   <li><b>Delete expired tokens by no timer.</b> One wrong clock would delete them all.
  * </ul>
+ *
+ * <h2>Tokens and roles</h2>
+ *
+ * <p>A token cannot create a token, log in, or get a ticket for websockets. It skips the login of
+ * Knox, Kerberos and pac4j. Bearer tokens that do not begin with {@code zct_} are passed to the
+ * Shiro realm. Each server checks the expiry with its own clock. A server without the account
+ * refuses the user's tokens, and they are deleted once no server has the account.
+ *
+ * <p>If a directory does not answer and the server has no recent roles, a request waits up to 10 s.
+ * It then fails with status 500, like a login, and health reports that. A login with PAM keeps the
+ * groups that the user had on the machine of the login. With OpenID Connect, the next request
+ * renews an expired token. If that fails, the user must log in again.
  */
 package org.apache.zeppelin.clustering.login;

@@ -9,5 +9,9 @@
  *
  * <p>Claims and placement are in {@code interpreters}; calls from processes to the server are in
  * {@code zeppelin.events}.
+ *
+ * <p>With a second user, the environment variables of an interpreter setting can contain the
+ * placeholders {@code #{user}} and {@code #{noteId}}. If a value has another one, such as {@code
+ * #{noteName}}, the interpreter does not start for notes that have a {@code %conf} paragraph.
  */
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
