@@ -18,5 +18,11 @@
  *
  * <p>Each server follows the pointers: it fetches missing segments, and deletes unneeded ones
  * ({@code SegmentRepair}). It also verifies each checksum once in 30 days ({@code SegmentScrub}).
+ *
+ * <h2>Full disks</h2>
+ *
+ * <p>Below {@code zeppelin.cluster.notes.free.min.bytes}, the notes that users open may use half of
+ * that reserve. If a disk is completely full, the other servers take over the work of its server.
+ * It rejoins when {@code zeppelin.cluster.message.max.bytes} plus 4 MB are free.
  */
 package org.apache.zeppelin.clustering.storage;

@@ -65,5 +65,10 @@
  *       then drops the old texts. The remote can send one version of a file as the difference to
  *       another. If the heap cannot hold both, the push fails.
  * </ul>
+ *
+ * <p>A later backup into the same directory writes only the changes. A scheduled backup that lacks
+ * something does not count as good, and never replaces the last good one. The folder {@code
+ * .removed} of the plain files keeps the file of a removed note for a day. It can lack the last 15
+ * minutes, and a younger note can have none.
  */
 package org.apache.zeppelin.clustering.storage.transfer;
