@@ -57,8 +57,7 @@ nav:
   - Install it:
       - docs/installation.md
       - docs/logins.md
-      - docs/docker.md
-      - docs/kubernetes.md
+      - docs/containers.md
   - Fit it to your site:
       - docs/hadoop.md
       - docs/copy.md

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Three servers on one machine, to try the cluster in containers. There are no logins, so only this
-# machine can reach them. docs/docker.md has the commands.
+# machine can reach them. docs/containers.md has the commands.
 
 name: zeppelin-cluster
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# docs/kubernetes.md describes the installation.
+# docs/containers.md describes the installation.
 
 # Required: the image that you have built with conf/docker/Dockerfile.
 image: ""
@@ -67,7 +67,7 @@ audit:
 drainSeconds: 600
 
 # The pods run no server, so that you can run "restore" or "recover" in them. Change it only with the
-# steps in docs/kubernetes.md.
+# steps in docs/containers.md.
 maintenance: false
 
 # Zeppelin's Kubernetes launcher runs each interpreter process in a pod of its own, and Spark's
@@ -75,7 +75,7 @@ maintenance: false
 launcher:
   enabled: false
   # Empty: the image of the servers. Its Python is too old for %spark.pyspark: "The image" in
-  # docs/docker.md says how to add one.
+  # docs/containers.md says how to add one.
   image: ""
 
 # For the Prometheus Operator. The chart refuses it with zeppelin.ssl, because Prometheus calls

@@ -28,7 +28,7 @@ import org.junit.runner.Description;
 import org.junit.runners.MethodSorters;
 
 /**
- * Runs the commands of docs/docker.md with a real Docker. Cases share a cluster where they can. In
+ * Runs the commands of docs/containers.md with a real Docker. Cases share a cluster where they can. In
  * the order of their names, they need the fewest starts.
  */
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)
@@ -66,7 +66,7 @@ public class DockerIT {
 
   @BeforeClass
   public static void startDocker() throws Exception {
-    page = ManualPage.read("docs/docker.md");
+    page = ManualPage.read("docs/containers.md");
     rig = Rig.docker();
     cluster = rig.published(8081, SERVERS);
   }

@@ -39,7 +39,7 @@ import org.junit.runner.Description;
 import org.junit.runners.MethodSorters;
 
 /**
- * Runs the commands of docs/kubernetes.md on a real node, with logins and the pod security standard
+ * Runs the commands of docs/containers.md on a real node, with logins and the pod security standard
  * "restricted". The cases share one installation, and get a new one after a failure.
  */
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)
@@ -69,7 +69,7 @@ public class KubernetesIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    page = ManualPage.read("docs/kubernetes.md");
+    page = ManualPage.read("docs/containers.md");
     node = new KubernetesNode();
     node.type("kubectl label namespace default pod-security.kubernetes.io/enforce=restricted");
     // Of the Prometheus Operator, there is only the name of its resource.

@@ -25,7 +25,7 @@ final class ManualPage {
     this.text = text;
   }
 
-  /** Reads a file such as {@code docs/docker.md}. */
+  /** Reads a file such as {@code docs/containers.md}. */
   static ManualPage read(String path) throws IOException {
     return new ManualPage(path, Files.readString(Released.ROOT.resolve(path)));
   }

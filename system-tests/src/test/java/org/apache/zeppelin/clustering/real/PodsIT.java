@@ -356,7 +356,7 @@ public class PodsIT {
 
     // The only node also has the servers.
     String only = " --pod-selector=interpreterSettingName=spark";
-    String drain = ManualPage.read("docs/kubernetes.md").blocks("Nodes").get(0).strip() + only;
+    String drain = ManualPage.read("docs/containers.md").blocks("Nodes").get(0).strip() + only;
     node.rig.export("node", text(executors.get(0), "spec.nodeName"));
     try {
       for (String flag : List.of("--force", "--delete-emptydir-data")) {
