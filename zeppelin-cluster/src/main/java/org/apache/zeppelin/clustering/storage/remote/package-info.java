@@ -118,5 +118,9 @@
  *       changes ahead. It still keeps a newer text from the copy, unless users edit that note and
  *       the writer changes before the file is read.
  * </ul>
+ *
+ * <p>After a crash of all servers, the cluster waits a minute before it writes the copy again. It
+ * fills a new bucket or folder when all voters have the new settings. In a shared directory, the
+ * folder {@code .zeppelin-cluster} tells new servers that the directory has a copy.
  */
 package org.apache.zeppelin.clustering.storage.remote;

@@ -70,5 +70,10 @@
  * something does not count as good, and never replaces the last good one. The folder {@code
  * .removed} of the plain files keeps the file of a removed note for a day. It can lack the last 15
  * minutes, and a younger note can have none.
+ *
+ * <p>In the mirror, edits that are no revision have the author {@code Zeppelin}. The file {@code
+ * .cluster-owner.json} is its mark. If the host refuses the present text of a note, the mirror
+ * pushes the other notes. If it refuses the new name of a moved note, or aborts a large transfer,
+ * nothing is pushed.
  */
 package org.apache.zeppelin.clustering.storage.transfer;
