@@ -64,7 +64,6 @@ nav:
   - Operate it:
       - docs/interpreters.md
       - docs/audit.md
-      - docs/history.md
       - docs/upgrade.md
       - CHANGELOG.md
   - Repair it:
@@ -72,7 +71,6 @@ nav:
       - docs/disasters.md
   - Build pipelines:
       - docs/runs.md
-      - docs/schedules.md
       - docs/git.md
   - Find a name:
       - docs/settings.md

@@ -61,5 +61,41 @@
  *   <li><b>Use no timer for the version after a pause.</b> The note itself has the text until the
  *       next change, and a timer would end with its server.
  * </ul>
+ *
+ * <h2>What gets a version</h2>
+ *
+ * <p>Besides the cases of the manual, the cluster keeps a version:
+ *
+ * <ul>
+ *   <li>when a change replaces 400 characters or more, whoever makes it and however;
+ *   <li>when a save replaces any text of another user that no version has, or a REST call replaces
+ *       text that was written in a page. Single keys in a shared paragraph do not count;
+ *   <li>when a run replaces results that no recent version has, while no page shows the note. Small
+ *       results count only if a person may have made them;
+ *   <li>when a REST call runs a paragraph after a run by hand, and when a reload replaces the text;
+ *   <li>when a removed note comes back: its last text, with the time of the return;
+ *   <li>when a server starts that could not save the note before its stop, unless the note was
+ *       removed or purged meanwhile.
+ * </ul>
+ *
+ * <p>In the version of a run, paragraphs that it has not run have no result. Zeppelin's REST API
+ * and the Git mirror list only named revisions. If a note loses its last owner, its earlier
+ * versions stay with their readers and the former owners.
+ *
+ * <h2>Expiry</h2>
+ *
+ * <p>The cluster counts four kinds of versions separately: edits, deletions, runs and failed runs.
+ * Of each, it keeps the newest 20, one for each 5 minutes of the last hour, one for each hour of
+ * the last day, and one for each earlier day. For runs, {@code zeppelin.cluster.runs.history.count}
+ * replaces the 20.
+ *
+ * <p>History gives way only if the disks of a majority are full, so that saves fail. The cluster
+ * then deletes the versions of the notes where they take the most space, and then the oldest
+ * removed notes, until saves work again. If all history would be too little, it deletes nothing.
+ * Health says for a day what was deleted, and so do the events.
+ *
+ * <p>To delete one version, the cluster copies all others. Users can edit and run the note
+ * meanwhile, but "Set revision" and {@code import} are refused. A purge is refused while the whole
+ * note runs, because the run has its own copy of the code.
  */
 package org.apache.zeppelin.clustering.content;

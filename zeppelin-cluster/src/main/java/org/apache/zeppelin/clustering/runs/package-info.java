@@ -32,5 +32,15 @@
  *   <li><b>Check that a result belongs to this run.</b> A process also keeps the results of earlier
  *       runs. Without an id, a result counts only if the paragraph was saved as RUNNING.
  * </ul>
+ *
+ * <h2>Parameters and limits</h2>
+ *
+ * <p>The list of runs has up to 50 parameters, with 200 characters of each value. It hides the
+ * value of a password form, and that of a parameter without a form. A personalised note lists no
+ * parameters. A repetition is refused unless the list shows its user all values in full.
+ *
+ * <p>If the code ignores the cancel at the time limit, the run fails 10 s later, and the processes
+ * of a scheduled run are stopped. "Run all", {@code z.runNote} and notes with {@code
+ * runTimeoutSeconds} do not become late by their duration.
  */
 package org.apache.zeppelin.clustering.runs;

@@ -16,5 +16,10 @@
  *   <li><b>Keep notes in memory when a user reloads the list.</b> Zeppelin 0.10 replaces every
  *       note, which loses paragraphs and aborts runs.
  * </ul>
+ *
+ * <p>A restored note whose path is taken gets its id appended to the name. The restore of a folder
+ * includes notes that were removed earlier than the folder. If several had the same path, the one
+ * that was removed last gets it. A note that fails stops no other. The temporary note of a client
+ * session is not kept after its removal.
  */
 package org.apache.zeppelin.clustering.notes.tree;

@@ -24,5 +24,11 @@
  * <p>Processes get no websocket ticket. Their configuration and environment lack the passwords of
  * key stores, {@code zeppelin.credentials.encryptKey} and the secrets of note storages. Proxy and
  * Maven settings stay, for downloads.
+ *
+ * <p>After the crash of a server, {@code z.get} waits until another one has taken over its
+ * processes. If none does, it raises an error. It also waits for a silent process if it finds the
+ * name nowhere else. The same applies to {@code z.containsKey}, and to {@code {name}} in
+ * interpreters that insert such values. After the grace time of a silent machine, its values count
+ * as lost.
  */
 package org.apache.zeppelin.clustering.zeppelin.events;
