@@ -53,7 +53,6 @@ nav:
   - Plan a cluster:
       - docs/interpreters.md
       - docs/performance.md
-      - docs/differences.md
   - Install it:
       - docs/installation.md
       - docs/logins.md

@@ -4,7 +4,7 @@ package org.apache.zeppelin.clustering.transcript;
 import com.google.gson.JsonElement;
 import java.util.List;
 
-/** The differences that random sequences accept. A test finds each in docs/differences.md. */
+/** The differences that random sequences accept. A test finds each in docs/limits.md. */
 enum Intended {
   /** {@link Normaliser} removes the message, and {@link Audience} the notice. */
   AFRESH("After the end of an interpreter process, the page or the next error"),

@@ -67,7 +67,7 @@ public class SequenceTest {
 
   @Test
   public void theDocumentationListsEachIntendedDifference() throws IOException {
-    String list = Files.readString(Path.of("../docs/differences.md")).replaceAll("\\s+", " ");
+    String list = Files.readString(Path.of("../docs/limits.md")).replaceAll("\\s+", " ");
     for (Intended intended : Intended.values()) {
       assertTrue(intended.words, list.contains(intended.words));
     }
