@@ -58,11 +58,10 @@ nav:
       - docs/logins.md
       - docs/containers.md
   - Fit it to your site:
+      - docs/interpreters.md
       - docs/hadoop.md
       - docs/copy.md
-  - Operate it:
-      - docs/interpreters.md
-      - docs/audit.md
+  - Upgrade it:
       - docs/upgrade.md
       - CHANGELOG.md
   - Repair it:
@@ -76,8 +75,8 @@ nav:
       - docs/command-line.md
       - docs/rest-api.md
       - docs/metrics.md
+      - docs/audit.md
   - Contribute:
       - docs/architecture.md
       - CONTRIBUTING.md
-      - docs/testing.md
       - SECURITY.md

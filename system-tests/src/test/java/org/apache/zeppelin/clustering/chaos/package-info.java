@@ -65,5 +65,17 @@
  * disable the guarded code once, to see that the check finds it. Some defects need certain faults:
  * a late write needs PAUSE, a repeated event RESET, a wrong claim KILL_UNSEEN, and a wrong lease
  * SUSPEND.
+ *
+ * <h2>Running it</h2>
+ *
+ * <p>{@code dev/chaos.sh --seed 7 --plan} prints a schedule, and {@code dev/chaos.sh --zeppelin DIR
+ * --seconds 1800 --pause-factor 3} runs for half an hour. The tool checks that the metadata is
+ * linearizable, an epoch has one process, no acknowledged change is lost, and no user gets past the
+ * permissions. Each outage must also get a warning in health, and no warning may come without a
+ * fault.
+ *
+ * <p>A fault is skipped if its target has not recovered from the previous one, so check {@code
+ * faults left out} in the summary. On two cores, use {@code --rest} and {@code --kinds} to get the
+ * faults that you need.
  */
 package org.apache.zeppelin.clustering.chaos;

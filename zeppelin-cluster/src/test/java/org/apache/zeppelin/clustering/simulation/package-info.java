@@ -14,5 +14,10 @@
  * <p>{@code StorageZeppelin}, {@code OpenNote}, {@code SimulatedRuns}, {@code SimulatedParagraph}
  * and {@code SimulatedPage} imitate the classes that need Zeppelin, and the page's script. Change
  * them together with their originals.
+ *
+ * <p>A seed decides which thread runs next and which fault happens, so it always gives the same
+ * run. To repeat one, run {@code mvn verify -Pfull -DskipITs -Dtest=SimulationTest
+ * -Dsurefire.failIfNoSpecifiedTests=false -Dsimulation.seed=42 -Dsimulation.steps=0
+ * -Dsimulation.log=true -Dtest.limit.seconds=0}.
  */
 package org.apache.zeppelin.clustering.simulation;
