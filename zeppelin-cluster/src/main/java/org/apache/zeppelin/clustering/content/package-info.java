@@ -34,13 +34,6 @@
  * <p>A revision is a former pointer, so the owner folds the patch first. The list of revisions is
  * stored like a note, and keeps the segments of all revisions.
  *
- * <p>Do not undo:
- *
- * <ul>
- *   <li><b>Keep the list of versions in the pointer of the text.</b> With two rows, a late commit
- *       of one could name a segment that the commit of the other has let the servers delete.
- * </ul>
- *
  * <h2>Versions</h2>
  *
  * <ul>

@@ -21,8 +21,6 @@
  * <p>Do not undo these decisions, here or in the script:
  *
  * <ul>
- *   <li><b>Send without waiting</b> ({@code PageLinks.send}). Zeppelin 0.11 waits for each browser,
- *       so a suspended laptop would delay all others.
  *   <li><b>Let the server send the heartbeats of a page.</b> A connection handles one message at a
  *       time, so a PING would wait behind a code completion that starts Spark.
  *   <li><b>Count ticks in the page, not time.</b> After a sleep, the clock says that the server was
