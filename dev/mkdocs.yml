@@ -51,7 +51,6 @@ nav:
   - docs/operations.md
   - docs/writing-notes.md
   - Plan a cluster:
-      - docs/interpreters.md
       - docs/performance.md
   - Install it:
       - docs/installation.md

@@ -9,6 +9,14 @@
  *
  * <p>A firing is also run if its owner dies while the run waits, or while its process starts.
  *
+ * <p>Missed runs appear about a minute after the cluster has started again, at most the last five
+ * of each note. A cluster that is restored from a backup reports none for the time since the
+ * backup.
+ *
+ * <p>All schedules follow one time zone: at first, that of the leader. The cluster records it, and
+ * keeps it when a server with another zone becomes the leader. Health names a server whose clock
+ * differs by more than 30 s.
+ *
  * <p>Do not undo:
  *
  * <ul>
@@ -26,13 +34,5 @@
  *       schedule/<noteId>}.</b> Otherwise a nightly note would run once for each time zone, and an
  *       election could skip its run.
  * </ul>
- *
- * <p>Missed runs appear about a minute after the cluster has started again, at most the last five
- * of each note. A cluster that is restored from a backup reports none for the time since the
- * backup.
- *
- * <p>All schedules follow one time zone: at first, that of the leader. The cluster records it, and
- * keeps it when a server with another zone becomes the leader. Health names a server whose clock
- * differs by more than 30 s.
  */
 package org.apache.zeppelin.clustering.cron;

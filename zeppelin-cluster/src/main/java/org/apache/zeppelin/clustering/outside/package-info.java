@@ -9,6 +9,9 @@
  * cluster that writes it. A writer asks its {@link PlaceGuard} before it writes; {@link Standing}
  * has the rules. A {@link Rehearsal} pauses all writers, the schedules and the webhook.
  *
+ * <p>Restarted disks elect a leader before they commit anything, so two logs never continue the
+ * same life. Messages for administrators call another lineage "another history of this cluster".
+ *
  * <h2>Who writes a place</h2>
  *
  * <p>The mark has the owner's identity and a moment, and {@code lock/place/} has what this cluster
@@ -39,13 +42,8 @@
  * <p>A push is refused if the branch has changed, so a former owner adds no commit. It can write
  * the copy for 5 s more.
  *
- * <ul>
- *   <li>A clone of the disks takes over the copy if the original is stopped, or cannot reach the
- *       storage. With a mirror but no copy, it can do so even while the original runs. After {@code
- *       take-over}, the original writes its notes again, and keeps the texts of the clone.
- * </ul>
- *
- * <p>Restarted disks elect a leader before they commit anything, so two logs never continue the
- * same life. Messages for administrators call another lineage "another history of this cluster".
+ * <p>A clone of the disks takes over the copy if the original is stopped, or cannot reach the
+ * storage. With a mirror but no copy, it can do so even while the original runs. After {@code
+ * take-over}, the original writes its notes again, and keeps the texts of the clone.
  */
 package org.apache.zeppelin.clustering.outside;

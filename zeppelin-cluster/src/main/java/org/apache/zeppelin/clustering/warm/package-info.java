@@ -16,6 +16,15 @@
  * first note has saved ones, because Zeppelin can send those only by replacing all. Spark's ids of
  * jobs and RDDs start at higher numbers after a warm-up.
  *
+ * <p>The cluster warms the interpreters of a note when a user who may run it opens it in a browser,
+ * and up to four recently used ones at a login. By default, it leaves out those that start outside
+ * the servers' machines. A process that {@code warm.at} has started waits an hour longer for its
+ * first use.
+ *
+ * <p>If a user first runs other code, such as {@code %sh pip install}, the cluster replaces the
+ * warm process, which would not see the new package. It also replaces unused warm processes after
+ * the start or stop of any server.
+ *
  * <p>Do not undo these decisions about the speed of a start:
  *
  * <ul>
@@ -25,14 +34,5 @@
  *       start, but can slow long jobs. Thresholds, exclusions and preloading gain less than starts
  *       vary.
  * </ul>
- *
- * <p>The cluster warms the interpreters of a note when a user who may run it opens it in a browser,
- * and up to four recently used ones at a login. By default, it leaves out those that start outside
- * the servers' machines. A process that {@code warm.at} has started waits an hour longer for its
- * first use.
- *
- * <p>If a user first runs other code, such as {@code %sh pip install}, the cluster replaces the
- * warm process, which would not see the new package. It also replaces unused warm processes after
- * the start or stop of any server.
  */
 package org.apache.zeppelin.clustering.warm;

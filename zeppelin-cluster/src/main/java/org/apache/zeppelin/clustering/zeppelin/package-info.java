@@ -53,7 +53,7 @@
  * <p>Pages:
  *
  * <ul>
- *   <li>You keep your cursor and undo history when the note is renamed, or when somebody else
+ *   <li>A user keeps the cursor and undo history when the note is renamed, or when somebody else
  *       inserts, moves or removes a paragraph.
  *   <li>Opening or running a paragraph does not change its line endings.
  *   <li>A browser that opens a note sees what its running paragraphs have printed so far.

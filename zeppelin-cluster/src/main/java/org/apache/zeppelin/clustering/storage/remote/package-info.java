@@ -64,6 +64,10 @@
  * instead of Zeppelin's plugin. Each server first checks that the leader sees the same directory
  * ({@code SharedDirectoryCheck}). {@code StorageChoice} decides whether there is a copy.
  *
+ * <p>After a crash of all servers, the cluster waits a minute before it writes the copy again. It
+ * fills a new bucket or folder when all voters have the new settings. In a shared directory, the
+ * folder {@code .zeppelin-cluster} tells new servers that the directory has a copy.
+ *
  * <h2>Stopping</h2>
  *
  * <p>A server that stops cannot rely on the others, which can hang or be refused. It waits until a
@@ -118,9 +122,5 @@
  *       changes ahead. It still keeps a newer text from the copy, unless users edit that note and
  *       the writer changes before the file is read.
  * </ul>
- *
- * <p>After a crash of all servers, the cluster waits a minute before it writes the copy again. It
- * fills a new bucket or folder when all voters have the new settings. In a shared directory, the
- * folder {@code .zeppelin-cluster} tells new servers that the directory has a copy.
  */
 package org.apache.zeppelin.clustering.storage.remote;

@@ -44,10 +44,13 @@
  * their permissions. It leaves out what belongs to running servers: processes, unfinished runs,
  * members, drains, events and the notice to users.
  *
- * <ul>
- *   <li>A backup has six bytes for each character outside ASCII. A restored note with much of such
- *       text can need a larger heap than before.
- * </ul>
+ * <p>A backup has six bytes for each character outside ASCII. A restored note with much of such
+ * text can need a larger heap than before.
+ *
+ * <p>A later backup into the same directory writes only the changes. A scheduled backup that lacks
+ * something does not count as good, and never replaces the last good one. The folder {@code
+ * .removed} of the plain files keeps the file of a removed note for a day. It can lack the last 15
+ * minutes, and a younger note can have none.
  *
  * <h2>Restore</h2>
  *
@@ -60,16 +63,9 @@
  *
  * <h2>The mirror</h2>
  *
- * <ul>
- *   <li>Before its first push after a start, a server downloads the whole branch of the mirror, and
- *       then drops the old texts. The remote can send one version of a file as the difference to
- *       another. If the heap cannot hold both, the push fails.
- * </ul>
- *
- * <p>A later backup into the same directory writes only the changes. A scheduled backup that lacks
- * something does not count as good, and never replaces the last good one. The folder {@code
- * .removed} of the plain files keeps the file of a removed note for a day. It can lack the last 15
- * minutes, and a younger note can have none.
+ * <p>Before its first push after a start, a server downloads the whole branch of the mirror, and
+ * then drops the old texts. The remote can send one version of a file as the difference to
+ * another. If the heap cannot hold both, the push fails.
  *
  * <p>In the mirror, edits that are no revision have the author {@code Zeppelin}. The file {@code
  * .cluster-owner.json} is its mark. If the host refuses the present text of a note, the mirror

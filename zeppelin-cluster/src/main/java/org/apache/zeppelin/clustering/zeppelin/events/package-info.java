@@ -6,7 +6,7 @@
  * not make ({@link EventRules}). {@link EventGateway} forwards accepted events to the server that
  * runs the paragraph.
  *
- * <p>Other calls than these get an error, also new methods of a later Zeppelin:
+ * <p>A process may make these calls. Others get an error, also new methods of a later Zeppelin.
  *
  * <ul>
  *   <li>The process that is being launched registers its address.
