@@ -75,8 +75,8 @@
     <value>0</value>
     <description>Maximum memory of all interpreter processes that were started for one user,
       including starts under way. A process counts with its measured or its expected memory,
-      whichever is higher (docs/interpreters.md). A start beyond the limit fails, unless it is the user's
-      only process. 0: no limit.</description>
+      whichever is higher (docs/interpreters.md). A start beyond the limit fails, unless it is the
+      user's only process. 0: no limit.</description>
   </property>
   <property>
     <name>zeppelin.cluster.warm</name>
@@ -359,7 +359,8 @@
     <value>256MB</value>
     <description>Per server. Memory that interpreter processes must leave free on the machine or
       in the container; at most a tenth of its memory. The server kills the process that grows into
-      this reserve (docs/interpreters.md). 0: only the kernel kills when memory runs out.</description>
+      this reserve (docs/interpreters.md). 0: only the kernel kills when memory runs
+      out.</description>
   </property>
 
   <!-- Idle and warm interpreter processes -->

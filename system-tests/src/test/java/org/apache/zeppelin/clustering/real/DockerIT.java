@@ -28,8 +28,8 @@ import org.junit.runner.Description;
 import org.junit.runners.MethodSorters;
 
 /**
- * Runs the commands of docs/containers.md with a real Docker. Cases share a cluster where they can. In
- * the order of their names, they need the fewest starts.
+ * Runs the commands of docs/containers.md with a real Docker. Cases share a cluster where they can.
+ * In the order of their names, they need the fewest starts.
  */
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class DockerIT {

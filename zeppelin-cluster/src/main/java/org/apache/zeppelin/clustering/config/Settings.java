@@ -110,8 +110,8 @@ public final class Settings {
           .text(
               "Maximum memory of all interpreter processes that were started for one user,"
                   + " including starts under way. A process counts with its measured or its"
-                  + " expected memory, whichever is higher (docs/interpreters.md). A start beyond the"
-                  + " limit fails, unless it is the user's only process. 0: no limit.");
+                  + " expected memory, whichever is higher (docs/interpreters.md). A start beyond"
+                  + " the limit fails, unless it is the user's only process. 0: no limit.");
 
   public static final Setting<Boolean> WARM =
       COMMON

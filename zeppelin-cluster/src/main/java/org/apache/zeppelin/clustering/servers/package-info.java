@@ -11,7 +11,7 @@
  * <p>A server opens its session when its Zeppelin is ready. A heartbeat takes no lock of Zeppelin:
  * it sends the last report that a task has collected.
  *
- * <p><b>Keep the load of servers in the leader's memory.</b> Otherwise each change would be a
- * log entry. A new leader has all loads after one heartbeat.
+ * <p><b>Keep the load of servers in the leader's memory.</b> Otherwise each change would be a log
+ * entry. A new leader has all loads after one heartbeat.
  */
 package org.apache.zeppelin.clustering.servers;

@@ -45,8 +45,8 @@
  *
  * <p>The cluster follows a pod like an application on YARN.
  *
- * <p>The objects of a site's templates get two more labels: {@code zeppelin-cluster-IDENTITY}, and one
- * for their launch. The cluster deletes only objects of its own launches, and of these kinds: pods,
- * services, roles, role bindings, ingresses and ConfigMaps.
+ * <p>The objects of a site's templates get two more labels: {@code zeppelin-cluster-IDENTITY}, and
+ * one for their launch. The cluster deletes only objects of its own launches, and of these kinds:
+ * pods, services, roles, role bindings, ingresses and ConfigMaps.
  */
 package org.apache.zeppelin.clustering.interpreters.applications;

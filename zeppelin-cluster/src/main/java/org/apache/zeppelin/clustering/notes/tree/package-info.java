@@ -12,8 +12,8 @@
  * one log index. The commit of a removal also deletes the note's rows in all tables that declare
  * {@code endsWithNote}.
  *
- * <p><b>Keep notes in memory when a user reloads the list.</b> Zeppelin 0.10 replaces every
- * note, which loses paragraphs and aborts runs.
+ * <p><b>Keep notes in memory when a user reloads the list.</b> Zeppelin 0.10 replaces every note,
+ * which loses paragraphs and aborts runs.
  *
  * <p>A restored note whose path is taken gets its id appended to the name. The restore of a folder
  * includes notes that were removed earlier than the folder. If several had the same path, the one

@@ -64,8 +64,8 @@
  * <h2>The mirror</h2>
  *
  * <p>Before its first push after a start, a server downloads the whole branch of the mirror, and
- * then drops the old texts. The remote can send one version of a file as the difference to
- * another. If the heap cannot hold both, the push fails.
+ * then drops the old texts. The remote can send one version of a file as the difference to another.
+ * If the heap cannot hold both, the push fails.
  *
  * <p>In the mirror, edits that are no revision have the author {@code Zeppelin}. The file {@code
  * .cluster-owner.json} is its mark. If the host refuses the present text of a note, the mirror

@@ -9,8 +9,8 @@
  *
  * <p>Forwarding between servers is in {@code notes}.
  *
- * <p><b>Handle a broken connection on another thread</b> ({@code SocketHooks.Broken}). In
- * Zeppelin 0.10, the sending thread holds the lock of the connection and waits for the lock
- * of all notes. Another thread can take them in the opposite order.
+ * <p><b>Handle a broken connection on another thread</b> ({@code SocketHooks.Broken}). In Zeppelin
+ * 0.10, the sending thread holds the lock of the connection and waits for the lock of all notes.
+ * Another thread can take them in the opposite order.
  */
 package org.apache.zeppelin.clustering.zeppelin.browsers;
