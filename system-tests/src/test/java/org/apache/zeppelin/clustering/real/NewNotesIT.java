@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
 import com.google.common.collect.HashBiMap;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.FutureTask;
 import org.junit.AfterClass;
 import org.junit.Before;
 import org.junit.BeforeClass;
@@ -24,9 +22,6 @@ import org.junit.rules.TemporaryFolder;
 public class NewNotesIT {
 
   private static final String SECRET = "%md only for Ann";
-
-  /** So many keep a restore busy until the test has killed its server. */
-  private static final int REVISIONS = 120;
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
@@ -124,24 +119,17 @@ public class NewNotesIT {
     ann.permit(1, hidden, List.of("ann"));
     Path privateFile = copy.resolve("hidden_" + hidden + ".zpln");
     ann.awaitText("the copy", () -> Files.readString(privateFile), SECRET);
-    String note = ann.note(1, "restored", "%md for all");
-    String paragraph = "/notebook/" + note + "/paragraph/" + ann.paragraphIds(1, note).get(0);
-    try (Browser page = Browser.open(ann, 1, note)) {
-      for (int i = 0; i < REVISIONS; i++) {
-        Map<String, String> revision = Map.of("noteId", note, "commitMessage", "r" + i);
-        page.ask("CHECKPOINT_NOTE", revision, "LIST_REVISION_HISTORY");
-        ann.put(1, paragraph, Map.of("text", "%md for all " + i));
-      }
-    }
+    String note = RestoreCrash.note(ann, "restored");
     Path backup = ClosedFolder.at(FOLDER.newFolder().toPath().resolve("backup"));
     ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
-    ann.delete(1, "/notebook/" + note);
-    ann.delete(1, "/cluster/removed/" + note);
+    RestoreCrash crash = new RestoreCrash(cluster, dir);
+    crash.purge(ann, note);
     Path file = copy.resolve("restored_" + note + ".zpln");
-    ann.await("the removal", () -> Files.exists(file) || segments(note) > 0, left -> !left);
+    ann.await("the removal", () -> Files.exists(file), left -> !left);
     ann.awaitHealth(1, "storage is up to date");
 
-    killDuringRestore(backup, note);
+    crash.duringRestore(System.getProperty("cluster.jar"), backup, note);
+    logIn();
     assertFalse(ann.notePaths(1).containsKey(note));
     Files.copy(privateFile, file);
     ann.await(
@@ -150,25 +138,5 @@ public class NewNotesIT {
         seen -> seen.contains("locked") || seen.contains(note + "=/restored"));
 
     assertHiddenFromBob(note);
-  }
-
-  private void killDuringRestore(Path backup, String note) throws Exception {
-    Map<String, String> access =
-        Printed.access(FOLDER.newFolder().toPath(), ann.url(1), "ann:spring");
-    String jar = System.getProperty("cluster.jar");
-    ProcessHandle server = ProcessHandle.of(ann.pid(1)).orElseThrow();
-    FutureTask<Printed> restore =
-        new FutureTask<>(() -> new Printed(jar, access, "restore", backup, "--only", note));
-    new Thread(restore).start();
-    ann.await("the first revisions", 60, 2, () -> segments(note), count -> count > 2);
-    server.destroyForcibly();
-    assertNotEquals(0, restore.get().status);
-    cluster.script("start", "1");
-    logIn();
-  }
-
-  private static int segments(String note) {
-    String[] names = dir.resolve("n1/raft/notes/" + note).toFile().list();
-    return names == null ? 0 : names.length;
   }
 }
