@@ -55,6 +55,9 @@ public abstract class CompanyLogin {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
+  /** The other folder has keys of the servers, so it is closed. */
+  @Rule public final TemporaryFolder ofParagraphs = new TemporaryFolder();
+
   @Rule public final ErrorCollector errors = new ErrorCollector();
 
   private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -419,8 +422,7 @@ public abstract class CompanyLogin {
   }
 
   private void assertAScheduleRunsByRole() throws Exception {
-    // Beside the key of a realm, a paragraph can create no file.
-    Path ran = dir.resolve("ran");
+    Path ran = ofParagraphs.getRoot().toPath().resolve("ran");
     Map<String, String> code = Map.of("title", "", "text", "%sample append " + ran + " ran");
     Map<String, Object> content =
         Map.of("name", "nightly", "notePath", "/nightly", "paragraphs", List.of(code));
