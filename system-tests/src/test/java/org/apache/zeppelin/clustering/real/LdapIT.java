@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.apache.zeppelin.clustering.real.Visitor.expect;
 import static org.apache.zeppelin.clustering.real.Visitor.location;
 import static org.junit.Assert.assertEquals;
@@ -41,6 +42,12 @@ public class LdapIT extends DirectoryLogin {
     assertCookie(login, joe.cookie(COOKIE), "Secure", "HttpOnly");
     String roles = ticket(joe, front).get("roles").getAsString();
     assertEquals(roles, TEAMS_OF_JOE, roles.split(",", -1).length);
+    // A condition in the search text must not show whether two entries of the directory meet it.
+    for (String name : List.of("", "nobody")) {
+      String search = front + "/api/security/userlist/%29%28cn%3D" + name;
+      assertHas(expect(200, joe.get(search)).body(), "\"users\":[]");
+    }
+    assertHas(expect(200, joe.get(front + "/api/security/userlist/an")).body(), "ann");
     expect(403, new Visitor().form(front + "/api/login", "userName=ann&password=wrong"));
   }
 

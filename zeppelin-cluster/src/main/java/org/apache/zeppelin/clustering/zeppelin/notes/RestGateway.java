@@ -51,6 +51,9 @@ public final class RestGateway implements ClusterRest {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(RestGateway.class);
 
+  private static final String NOBODY_FOUND =
+      "{\"status\":\"OK\",\"message\":\"\",\"body\":{\"users\":[],\"roles\":[]}}";
+
   private static final String ONE_STORAGE =
       "The notebook storage was not changed, because all servers of the cluster must use the same"
           + " one. Set zeppelin.notebook.dir (or the setting of your storage) on every server and"
@@ -257,7 +260,13 @@ public final class RestGateway implements ClusterRest {
   public boolean answersFor(String method, String path) {
     return ClientSessions.concerns(path)
         || changesRepositories(method, path)
-        || launches.reserves(method, path);
+        || launches.reserves(method, path)
+        || isSearchWithFilter(path);
+  }
+
+  /** Zeppelin puts the text into a filter for LDAP, where a parenthesis adds conditions. */
+  private static boolean isSearchWithFilter(String path) {
+    return String.join("/", NoteRequests.parts(path)).matches("(?s)security/userlist/.*[()].*");
   }
 
   /** True for changes on Zeppelin's page of notebook repositories. */
@@ -269,6 +278,9 @@ public final class RestGateway implements ClusterRest {
   public Answer answerFor(Call call, Asker asker) {
     if (launches.reserves(call.method(), call.path())) {
       return launches.refusal(asker).orElse(null);
+    }
+    if (isSearchWithFilter(call.path())) {
+      return new Answer(200, NOBODY_FOUND);
     }
     return ClientSessions.concerns(call.path())
         ? sessions.answer(call, asker)
