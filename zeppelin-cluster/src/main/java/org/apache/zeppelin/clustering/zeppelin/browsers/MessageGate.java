@@ -67,7 +67,8 @@ public final class MessageGate {
     }
     boolean all = operation.name().equals("RUN_ALL_PARAGRAPHS");
     return zeppelin
-        .withNote(notes, noteId, false, note -> RunnersText.asSaved(text, all, note))
+        .withNote(
+            notes, noteId, false, note -> RunnersText.asSaved(text, all, note, user.getPrincipal()))
         .orElseThrow(
             () ->
                 new NotPermittedException(

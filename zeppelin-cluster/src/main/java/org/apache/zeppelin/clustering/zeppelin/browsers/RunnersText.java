@@ -6,7 +6,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.notebook.Note;
@@ -31,11 +33,12 @@ final class RunnersText {
    *     JSON
    * @return empty if a text differs from the saved text of its paragraph
    */
-  static Optional<String> asSaved(String text, boolean all, Note note) {
+  static Optional<String> asSaved(String text, boolean all, Note note, String user) {
     try {
       JsonObject message = GSON.fromJson(text, JsonObject.class);
       JsonObject data = message.getAsJsonObject("data");
-      boolean same = data != null && (all ? allAsSaved(data, note) : asSaved(data, note));
+      boolean same =
+          data != null && (all ? allAsSaved(data, note, user) : asSaved(data, note, user));
       return same ? Optional.of(message.toString()) : Optional.empty();
     } catch (JsonParseException
         | IllegalStateException
@@ -46,7 +49,7 @@ final class RunnersText {
     }
   }
 
-  private static boolean allAsSaved(JsonObject data, Note note) {
+  private static boolean allAsSaved(JsonObject data, Note note, String user) {
     JsonElement given = data.get("paragraphs");
     if (given == null || given.isJsonNull()) {
       // Without a list, Zeppelin runs the saved paragraphs.
@@ -57,7 +60,7 @@ final class RunnersText {
     }
     JsonArray paragraphs = GSON.fromJson(given.getAsString(), JsonArray.class);
     for (JsonElement paragraph : paragraphs) {
-      if (!asSaved(paragraph.getAsJsonObject(), note)) {
+      if (!asSaved(paragraph.getAsJsonObject(), note, user)) {
         return false;
       }
     }
@@ -65,14 +68,19 @@ final class RunnersText {
     return true;
   }
 
-  private static boolean asSaved(JsonObject wanted, Note note) {
+  private static boolean asSaved(JsonObject wanted, Note note, String user) {
     Paragraph saved = wanted.has("id") ? note.getParagraph(wanted.get("id").getAsString()) : null;
     if (saved == null) {
       // Zeppelin reports the missing paragraph.
       return true;
     }
-    String code = saved.getText() == null ? "" : saved.getText();
-    if (!lines(text(wanted)).equals(lines(code))) {
+    String code = Objects.toString(saved.getText(), "");
+    // In a personalised note, his page shows his copy, which can be older.
+    Paragraph shown =
+        note.isPersonalizedMode() ? saved.getUserParagraphMap().getOrDefault(user, saved) : saved;
+    if (Stream.of(code, Objects.toString(shown.getText(), ""))
+        .map(RunnersText::lines)
+        .noneMatch(lines(text(wanted))::equals)) {
       return false;
     }
     wanted.addProperty("paragraph", code);

@@ -51,13 +51,13 @@ public class RunnersTextTest {
 
   private Optional<String> one(String id, String text) {
     String message = "{\"op\":\"RUN_PARAGRAPH\",\"data\":" + paragraph(id, text) + "}";
-    return RunnersText.asSaved(message, false, note);
+    return RunnersText.asSaved(message, false, note, "ron");
   }
 
   private Optional<String> all(Object paragraphs) {
     JsonObject data = new JsonObject();
     data.add("paragraphs", GSON.toJsonTree(paragraphs));
-    return RunnersText.asSaved("{\"data\":" + data + "}", true, note);
+    return RunnersText.asSaved("{\"data\":" + data + "}", true, note, "ron");
   }
 
   @Test
@@ -67,6 +67,19 @@ public class RunnersTextTest {
     JsonObject run = GSON.fromJson(one("p", "a\nb\nc\n").orElseThrow(), JsonObject.class);
     assertEquals(saved, run.getAsJsonObject("data").get("paragraph").getAsString());
     assertEquals(Optional.empty(), one("p", "a\nbc\n"));
+  }
+
+  @Test
+  public void theOlderCopyOfAPersonalisedNoteRunsTheSavedText() {
+    Paragraph own = mock(Paragraph.class);
+    when(own.getText()).thenReturn("%md older");
+    Paragraph shared = note.getParagraph("p");
+    when(shared.getUserParagraphMap()).thenReturn(Map.of("ron", own));
+    assertEquals(Optional.empty(), one("p", "%md older"));
+    when(note.isPersonalizedMode()).thenReturn(true);
+    JsonObject run = GSON.fromJson(one("p", "%md older").orElseThrow(), JsonObject.class);
+    assertEquals("%md saved", run.getAsJsonObject("data").get("paragraph").getAsString());
+    assertEquals(Optional.empty(), one("p", "%md mine"));
   }
 
   @Test
@@ -99,6 +112,6 @@ public class RunnersTextTest {
   public void invalidMessagesAreRejected() {
     assertFalse(all(Map.of("id", "p")).isPresent());
     assertFalse(all("no list").isPresent());
-    assertFalse(RunnersText.asSaved("{}", false, note).isPresent());
+    assertFalse(RunnersText.asSaved("{}", false, note, "ron").isPresent());
   }
 }
