@@ -207,6 +207,22 @@ scenario('text is saved that is typed while another note cannot load', (world, t
   assert.deepEqual([world.texts()[0], tab.noteId], ['mine', 'm']);
 });
 
+for (const [event, happen] of Object.entries({
+  'the other note arrives': () => {},
+  'the page is closed': (tab) => assert.equal(tab.exchange.leaving(false), true),
+})) {
+  scenario(`unsent text of the former note is saved when ${event}`, (world, tab) => {
+    tab.exchange.disconnected();
+    tab.send('GET_NOTE', {id: 'm'});
+    tab.type('n1', 'mine');
+    assert.match(tab.exchange.advice(), /not saved yet/);
+    happen(tab);
+    tab.connect();
+    world.settle();
+    assert.deepEqual([world.texts()[0], tab.noteId], ['mine', 'm']);
+  });
+}
+
 scenario('a page without changes can leave a note that does not open', (world, tab) => {
   world.owner.majority = false;
   tab.connect();

@@ -271,9 +271,13 @@ export class Edits {
     }
   }
 
-  /** Queues all drafts, except those that were given up. A text that is too large would break each new connection. */
+  /** The paragraphs with drafts, except those that were given up. A text that is too large would break each new connection. */
+  unsent() {
+    return this.note.paragraphs.filter(({id}) => !sameLines(this.shown(id), this.wanted(id)) && this.givenUp.get(id) !== this.shown(id));
+  }
+
   addUnsent() {
-    this.addDrafts(this.note.paragraphs.filter(({id}) => this.givenUp.get(id) !== this.shown(id)));
+    this.addDrafts(this.unsent());
   }
 
   /** The new interface makes no patch for an editor that the user has emptied. */

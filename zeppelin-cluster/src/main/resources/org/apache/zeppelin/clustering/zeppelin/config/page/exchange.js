@@ -127,15 +127,28 @@ export class Exchange {
    * @returns {boolean} whether the browser must ask the user first
    */
   leaving(delayed) {
-    this.edits?.addUnsent();
+    this.addUnsent();
     const atRisk = this.unsaved().some(({state, edit}) => delayed || this.phase !== 'open' || state === 'new' || edit);
     this.proceed();
     return atRisk;
   }
 
+  /**
+   * Queues the text that only the editors have. They show the former note until the next one arrives.
+   * @returns {boolean} whether the former note is opened again for that
+   */
+  addUnsent() {
+    const turns = Boolean(this.former?.unsent().length);
+    if (turns) {
+      this.turnBack();
+    }
+    this.edits?.addUnsent();
+    return turns;
+  }
+
   /** What the user reads during an interruption. */
   advice() {
-    return this.unsaved().length > 0 || this.edits?.hasDrafts()
+    return this.unsaved().length > 0 || (this.edits ?? this.former)?.hasDrafts()
       ? 'Your changes are not saved yet. Keep this page open: it saves them as soon as it can.'
       : 'The connection to Zeppelin is lost. This page keeps trying.';
   }
@@ -513,6 +526,9 @@ export class Exchange {
       return;
     }
     if (announced?.receipt.number === this.round) {
+      if (this.former && this.addUnsent()) {
+        return;
+      }
       fillIn(note, this.known);
       this.known = new Map();
       this.unannounced = false;
