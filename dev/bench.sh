@@ -286,6 +286,7 @@ compilers=()
 [[ $what != everyday ]] || compilers=(-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.1)
 exec "$java" ${compilers[@]+"${compilers[@]}"} "-Dcluster.script=$root/dev/cluster.sh" \
   "-Dcluster.jar=$jar" "-Dcluster.zeppelin=$zeppelin" "-Dbench.secret=$dir/secret" \
+  -Dcluster.ready.seconds=1800 \
   "-Dbench.module=$module" "-Dbench.servers=$servers" "-Dbench.md=$md" \
   -cp "$classes:$helpers:$jar:$root/dev/home/target/zeppelin/lib/*" \
   "$main" "$what" "$dir" "$rounds" "$form" ${option[@]+"${option[@]}"}

@@ -42,7 +42,7 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
       Map.of("ZEPPELIN_JAVA_OPTS", "", "ZEPPELIN_INTP_JAVA_OPTS", "");
 
   /** More than the time for which an import keeps a server from being ready. */
-  private static final long READY_SECONDS = 90;
+  private static final long READY_SECONDS = Long.getLong("cluster.ready.seconds", 90);
 
   private final Launcher launcher;
   private final Path dir;
