@@ -118,7 +118,7 @@ public class KeptHistoryCases {
     // Until now, the newest version has had the result.
     bob.delete(2, "/cluster/history/" + note + "/all");
     bob.run(2, note, id).success();
-    assertNewest(note, "replaced results in a run that nobody watched", "lost. printed");
+    assertNewest(note, "replaced results", "lost. printed");
   }
 
   /** Server 2 cannot save two notes, and has no majority at its stop. */

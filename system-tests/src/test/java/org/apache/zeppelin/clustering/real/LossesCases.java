@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
+import static org.apache.zeppelin.clustering.real.Texts.assertLacks;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.Before;
@@ -14,6 +17,8 @@ import org.junit.Test;
 /** Small things that a request must not lose. Bob owns the notes, and Ann is his colleague. */
 public class LossesCases {
   @ClassRule public static final SharedServers SHARED = AskedChangesIT.SHARED;
+
+  private static final String HISTORY = "LIST_REVISION_HISTORY";
 
   private RealCluster ann;
   private RealCluster bob;
@@ -30,7 +35,7 @@ public class LossesCases {
     paragraph = "/notebook/" + note + "/paragraph/" + id;
   }
 
-  private String field(String name) throws Exception {
+  private String field(String name) throws IOException, InterruptedException {
     return String.valueOf(bob.paragraphOf(3, note, id).get(name));
   }
 
@@ -89,6 +94,62 @@ public class LossesCases {
       bob.put(2, paragraph, Map.of("text", "of a script"));
       assertNewestVersionHas("typedx");
     }
+  }
+
+  /** With two pages, Zeppelin sends each change as a patch, also a paste over the whole text. */
+  @Test
+  public void theShortTextOfTheCreatorOutlastsAPasteButNotASingleKey() throws Exception {
+    try (Browser page = Browser.open(bob, 2, note);
+        Browser other = Browser.open(ann, 1, note)) {
+      String key = "@@ -14,5 +14,4 @@\n firs\n-t\n";
+      other.say("PATCH_PARAGRAPH", Map.of("id", id, "noteId", note, "patch", key));
+      page.awaitHeard("PATCH_PARAGRAPH", "firs");
+      page.ask("CHECKPOINT_NOTE", Map.of("noteId", note, "commitMessage", "k"), HISTORY);
+      assertLacks(bob.raw(1, "/cluster/history/" + note), "replaced text");
+
+      String paste = "@@ -10,8 +10,6 @@\n cho \n-firs\n+of Ann\n";
+      other.say("PATCH_PARAGRAPH", Map.of("id", id, "noteId", note, "patch", paste));
+      bob.awaitText("a version", () -> bob.raw(1, "/cluster/history/" + note), "replaced text");
+      assertNewestVersionHas("%sample echo firs\"");
+    }
+  }
+
+  @Test
+  public void aShortResultOutlastsAColleagueWhoClearsIt() throws Exception {
+    try (Browser page = Browser.open(bob, 2, note);
+        Browser other = Browser.open(ann, 1, note)) {
+      page.run(id, "%sample echo ${day=Monday}");
+      page.awaitStatus(id, "FINISHED");
+      other.ask("PARAGRAPH_CLEAR_OUTPUT", Map.of("id", id), "PARAGRAPH");
+      bob.await("the cleared result", () -> field("results"), left -> !left.contains("Monday"));
+    }
+    assertNewestVersionHas("\"data\":\"Monday");
+  }
+
+  @Test
+  public void anImportShowsNobodyElseThePastOfAPublicNote() throws Exception {
+    bob.put(1, paragraph, Map.of("text", "%md password"));
+    String file = "{'id':'" + note + "','paragraphs':[{'text':'%md cleaned'}]}";
+    String path = bob.notePaths(1).get(note);
+    ann.post(1, "/cluster/import", Map.of("path", path, "text", file));
+    assertHas(bob.raw(1, "/notebook/" + note), "%md cleaned");
+
+    assertHas(pastOf(bob), "%md password");
+    assertLacks(pastOf(SHARED.cluster().as(3, "eve", "winter")), "%md password");
+  }
+
+  /** The texts of all revisions and versions that the user gets. */
+  private String pastOf(RealCluster user) throws Exception {
+    StringBuilder all = new StringBuilder();
+    try (Browser page = Browser.connect(user, 3)) {
+      JsonObject list = page.ask(HISTORY, Map.of("noteId", note), HISTORY);
+      for (JsonObject each : RealCluster.objects(list.get("revisionList"))) {
+        Map<String, String> asked =
+            Map.of("noteId", note, "revisionId", each.get("id").getAsString());
+        all.append(page.ask("NOTE_REVISION", asked, "NOTE_REVISION"));
+      }
+    }
+    return all.toString();
   }
 
   @Test

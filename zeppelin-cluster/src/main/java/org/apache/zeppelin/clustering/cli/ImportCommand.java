@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
     name = "import",
     description = {
       "Adds or updates notes from .zpln, .json and .ipynb files.",
-      "The former text of a note stays as a revision.",
+      "The former text of a note stays as a version.",
       "In DIRECTORY, team/Plan_2A94M5J1Z.zpln is the note /team/Plan with the id 2A94M5J1Z. A file"
           + " without an id in its name is the note with its path. The FILE work/lab.ipynb is the"
           + " note /lab.",

@@ -11,7 +11,7 @@ public enum VersionCause {
   DELETE_PARAGRAPH("deleted a paragraph"),
   CLEAR_OUTPUT("cleared all output"),
   REPLACE_TEXT("replaced text"),
-  REPLACE_RESULTS("replaced results in a run that nobody watched"),
+  REPLACE_RESULTS("replaced results"),
   SET_REVISION("restored a revision"),
   RELOAD("reloaded the note"),
   IMPORT("imported a file"),

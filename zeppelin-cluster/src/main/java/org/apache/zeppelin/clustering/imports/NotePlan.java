@@ -248,7 +248,9 @@ public final class NotePlan {
     result = sameText && sameSchedule && !takesOver ? Result.UNCHANGED : Result.UPDATED;
     parts.put("text", sameText ? KEPT : "replaced");
     parts.put("schedule", sameSchedule ? KEPT : schedule + " instead of " + formerSchedule);
-    parts.put("revisions", result == Result.UPDATED ? "former and new text added" : KEPT);
+    parts.put(
+        "revisions",
+        result == Result.UPDATED ? "new text added; the former one is a version" : KEPT);
   }
 
   private boolean isOriginOfNote(ImportRequest request, ImportFacts facts) throws IOException {

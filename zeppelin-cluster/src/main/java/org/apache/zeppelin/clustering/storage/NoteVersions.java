@@ -200,11 +200,12 @@ public final class NoteVersions {
     }
     PendingChanges changes = pendingOf(noteId);
     Optional<Announcement> overOthers = changes.overOthers();
+    BooleanSupplier resultsCount = () -> overOthers.isPresent() || losesResultsUnseen(noteId);
     Set<Guarded> guarded = EnumSet.noneOf(Guarded.class);
     if (overOthers.isPresent()) {
       guarded.add(Guarded.TEXTS);
     }
-    if (changes.mayHaveResultsByHand(claim) && losesResultsUnseen(noteId)) {
+    if (changes.mayHaveResultsByHand(claim) && resultsCount.getAsBoolean()) {
       guarded.add(Guarded.RESULTS);
     }
     String user =
@@ -213,11 +214,7 @@ public final class NoteVersions {
             .map(Announcement::user)
             .orElse("");
     return Destruction.of(
-            previous,
-            text,
-            guarded,
-            () -> losesResultsUnseen(noteId),
-            lost -> areKept(noteId, () -> lost))
+            previous, text, guarded, resultsCount, lost -> areKept(noteId, () -> lost))
         .map(cause -> cause.describe(user));
   }
 

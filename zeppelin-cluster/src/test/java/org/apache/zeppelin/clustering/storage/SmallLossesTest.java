@@ -25,8 +25,7 @@ import org.junit.rules.TemporaryFolder;
 
 /** Which short texts and results get a version when they are replaced without a pause. */
 public class SmallLossesTest {
-  private static final String UNWATCHED =
-      "Before somebody replaced results in a run that nobody watched: ";
+  private static final String UNWATCHED = "Before somebody replaced results: ";
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 

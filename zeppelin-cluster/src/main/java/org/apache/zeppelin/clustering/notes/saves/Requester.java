@@ -19,6 +19,7 @@ public final class Requester {
 
   private final Optional<VersionCause> cause;
   private final boolean fromPage;
+  private final boolean replacesText;
 
   /** For a REST call that calls for no automatic version. */
   public Requester(String noteId, Change change, String user, Supplier<Set<String>> roles) {
@@ -32,6 +33,22 @@ public final class Requester {
       Supplier<Set<String>> roles,
       Optional<VersionCause> cause,
       boolean fromPage) {
+    this(noteId, change, user, roles, cause, fromPage, false);
+  }
+
+  /**
+   * @param replacesText true for {@link Change#TYPING} that is more than a key, such as a paste
+   *     over a selection
+   */
+  public Requester(
+      String noteId,
+      Change change,
+      String user,
+      Supplier<Set<String>> roles,
+      Optional<VersionCause> cause,
+      boolean fromPage,
+      boolean replacesText) {
+    this.replacesText = replacesText;
     this.cause = cause;
     this.fromPage = fromPage;
     this.noteId = noteId;
@@ -67,8 +84,8 @@ public final class Requester {
     if (change == Change.RUN || change == Change.RESULTS) {
       return new Author(user, fromPage ? Means.RUN_BY_PAGE : Means.RUN_BY_SCRIPT);
     }
-    return new Author(
-        user, change == Change.TYPING ? Means.KEYS : fromPage ? Means.PAGE : Means.SCRIPT);
+    boolean isKey = change == Change.TYPING && !replacesText;
+    return new Author(user, isKey ? Means.KEYS : fromPage ? Means.PAGE : Means.SCRIPT);
   }
 
   /** The user's name and {@link #roles}. */

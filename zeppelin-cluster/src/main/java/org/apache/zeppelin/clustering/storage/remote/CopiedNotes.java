@@ -34,7 +34,7 @@ public interface CopiedNotes {
   boolean hasText(String noteId, String file) throws IOException;
 
   /**
-   * Replaces the text of a note, and keeps the previous one as a revision.
+   * Replaces the text of a note, and keeps the previous one as a version.
    *
    * @param digest of the previous text, see {@link Stamp#digest}
    * @return false if the note has another text, or is in use

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.notes.saves.Mark;
+import org.apache.zeppelin.clustering.web.Escapes;
 import org.apache.zeppelin.clustering.web.JsonDepth;
 
 /**
@@ -23,7 +24,8 @@ public final class MessageHead {
   private static final Set<String> PARTS =
       Set.of("op", "principal", "ticket", "roles", "clusterBeats", "clusterSeen", "cluster");
   private static final String DATA = "data";
-  private static final Set<String> DATA_PARTS = Set.of("id", "noteId", "revisionId", "known");
+  private static final Set<String> DATA_PARTS =
+      Set.of("id", "noteId", "revisionId", "known", "patch");
 
   /** Zeppelin accepts a number where it expects text. */
   private static final Set<JsonToken> TEXTS = Set.of(JsonToken.STRING, JsonToken.NUMBER);
@@ -124,6 +126,17 @@ public final class MessageHead {
   /** Empty unless the script of a page has sent the message. */
   Optional<Mark> mark() {
     return part("cluster").flatMap(Mark::parse);
+  }
+
+  /** True if the message has a patch that deletes more than one key does. */
+  boolean deletesText() {
+    return data("patch").stream()
+            .flatMap(String::lines)
+            .filter(line -> line.startsWith("-"))
+            .map(line -> Escapes.decode(line.substring(1)).replace("\r\n", "\n"))
+            .mapToInt(text -> text.codePointCount(0, text.length()))
+            .sum()
+        > 1;
   }
 
   /** Returns a field of the message's data that is among {@link #DATA_PARTS}. */

@@ -264,7 +264,8 @@ public final class MessageRouter {
               message.sender.getPrincipal(),
               message.sender::getRoles,
               operation.cause(),
-              true));
+              true,
+              message.head.deletesText()));
       request.afterSave(AFTER_SAVE.getOrDefault(operation.name(), AfterSave.UNKNOWN));
       if (operation.opensNote()) {
         browsers.opens(message.socket);

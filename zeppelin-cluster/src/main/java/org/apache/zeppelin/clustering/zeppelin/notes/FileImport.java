@@ -438,12 +438,10 @@ public final class FileImport implements ClusterActions.Import {
         noteId, note.getPath(), FileFacts.IMPORT, new AuthenticationInfo(call.getUser()));
   }
 
+  /** The former text becomes a version. A named revision would show it to every later reader. */
   private void store(Note note, Optional<Note> previous, VersionCause cause, String user)
       throws IOException {
-    // Unlike the automatic version, this never expires, and reaches the Git mirror.
-    String revision = cause == VersionCause.RELOAD ? "Before reload" : "Before import";
     String noteId = note.getId();
-    storage.checkpoint(noteId, note.getPath(), revision, AuthenticationInfo.ANONYMOUS);
     // Nothing may save the previous object over the new text.
     previous.ifPresent(old -> old.setRemoved(true));
     Runnable withdraw = storage.announce(noteId, cause, user);
