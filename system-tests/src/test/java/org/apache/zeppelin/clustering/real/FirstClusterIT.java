@@ -1,209 +1,235 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
+import static org.apache.zeppelin.clustering.real.Texts.assertLacks;
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.junit.After;
 import org.junit.Before;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
-/**
- * Types the commands of docs/first-cluster.md on four simulated machines, and compares their output
- * with the page. The machines have no ssh, so the test itself copies the files of {@code scp}. A
- * folder of the host stands in for NFS.
- */
-public class FirstClusterIT extends InstallScripts {
+/** Forms clusters with init and join, on machines with systemd and Debian's /etc/hosts. */
+public class FirstClusterIT {
 
-  private static final List<String> SERVERS = List.of("host1", "host2", "host3");
-  private static final List<String> MACHINES = List.of("host1", "host2", "host3", "proxy");
-  private static final String JAVA = System.getProperty("java.home");
-  private static final String ZEPPELIN =
-      System.getProperty("cluster.zeppelin", System.getProperty("zeppelin.home"));
+  private static final String INIT = "zeppelin-cluster init /opt/zeppelin --url http://proxy";
+  private static final String DAEMON = "/opt/zeppelin/bin/zeppelin-daemon.sh";
+  private static final String PID = "cat /opt/zeppelin/run/zeppelin-zeppelin-$HOSTNAME.pid";
 
-  private static final Pattern COPY = Pattern.compile("scp -pq (\\w+):(\\S+) (\\S+)");
+  /** All that a refused command must leave as it is. */
+  private static final String STATE =
+      "cd /opt/zeppelin; find . ~ /var/lib/zeppelin-secrets -type f ! -path './logs/*' ! -name '*.json'"
+          + " ! -path './webapps/*' ! -path './notebook/*' ! -path './local-repo/*' -printf '%p %s %m\\n' | sort";
 
-  private static final String NOTE =
-      "{'id':'2A94M5J2Z','name':'Sales','defaultInterpreterGroup':'md','paragraphs':"
-          + "[{'id':'p','jobName':'p','status':'READY','config':{},'text':'%md hello'}]}";
-
-  private static final String SITE =
-      "<configuration><property><name>zeppelin.notebook.public</name><value>false</value>"
-          + "</property></configuration>";
+  private static final String PRIVATE_NOTES =
+      "<configuration><property><name>zeppelin.notebook.public</name><value>false</value></property>"
+          + "<property><name>zeppelin.server.addr</name><value>0.0.0.0</value></property></configuration>";
 
   /** For the Zeppelin from the Maven repository, which has no scripts. */
-  private static final String DAEMON =
-      "cd /opt/zeppelin; ZEPPELIN_HOME=$PWD ZEPPELIN_WAR=$PWD/war bin/zeppelin.sh"
-          + " >>logs/zeppelin.out 2>&1 & echo $! >run/zeppelin-$USER-$HOSTNAME.pid";
+  private static final String OWN_DAEMON =
+      String.join(
+          "\n",
+          "#!/bin/bash",
+          "file=/opt/zeppelin/run/zeppelin-$USER-$HOSTNAME.pid",
+          "[[ $1 == start ]] || { kill $(<$file); exec tail --pid=$(<$file) -f /dev/null; }",
+          "ZEPPELIN_HOME=/opt/zeppelin /opt/zeppelin/bin/zeppelin.sh >>/opt/zeppelin/logs/zeppelin.out 2>&1 &",
+          "echo $! >$file");
 
-  private final List<String> booted = new ArrayList<>();
-  private String subnet;
-  private Path archive;
-  private Outcome last;
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
+  private Site site;
+  private String token;
+
+  /** The machines have only Zeppelin, and the archive in /tmp. */
   @Before
   public void bootMachines() throws Exception {
     assumeTrue("machines need root", RealCluster.hasMachines());
     assumeTrue("needs HAProxy", Files.exists(Path.of("/usr/sbin/haproxy")));
-    archive = Manual.archive();
-    environment.put("JAVA_HOME", JAVA);
-    script(top.resolve("daemon"), "#!/bin/bash", DAEMON);
-    subnet = succeed(command(RealCluster.machineScript(), "add-subnet", top)).strip();
-    for (String host : MACHINES) {
-      boot(host);
-    }
-    String write =
-        "cd /opt/zeppelin/notebook; mkdir Reports; echo '%s' >Reports/Sales_2A94M5J2Z.zpln";
-    succeed(shell("host1", "$", String.format(write, NOTE.replace('\'', '"'))));
-    // Unless the page copies this setting, the servers differ, and not all is well.
-    succeed(shell("host1", "$", "echo '" + SITE + "' >/opt/zeppelin/conf/zeppelin-site.xml"));
-    StartedClusters.CLUSTERS.incrementAndGet();
-    StartedClusters.SERVERS.addAndGet(SERVERS.size());
-  }
-
-  private void boot(String host) throws Exception {
-    List<String> boot = machine("boot", host, host, address(host), "1000:1000");
-    boot.addAll(command("--layer", ZEPPELIN, "/opt/zeppelin"));
-    boot.addAll(command("--layer", "/usr/local/bin", "/usr/local/bin"));
-    boot.addAll(command("--bind", archive, "/tmp/" + archive.getFileName()));
-    if (!Files.exists(Path.of(ZEPPELIN, "bin/zeppelin-daemon.sh"))) {
+    site = new Site(folder.getRoot().toPath());
+    site.addMachines();
+    Files.copy(Manual.archive(), site.shared(Manual.archive().getFileName().toString()));
+    Files.writeString(site.shared("daemon"), OWN_DAEMON);
+    if (System.getProperty("cluster.zeppelin", "").isEmpty()) {
       Skipped.part("FirstClusterIT.daemon", "a release with zeppelin-daemon.sh");
-      boot.addAll(command("--bind", top.resolve("daemon"), "/opt/zeppelin/bin/zeppelin-daemon.sh"));
-      for (String name : List.of("bin/common.sh", "bin/zeppelin.sh")) {
-        boot.addAll(command("--bind", DEV.resolve("machine/" + name), "/opt/zeppelin/" + name));
-      }
     }
-    if (SERVERS.contains(host)) {
-      boot.addAll(command("--bind", Files.createDirectories(top.resolve("nfs")), "/shared"));
-    }
-    succeed(boot);
-    booted.add(host);
-    for (String other : MACHINES) {
-      if (!other.equals(host)) {
-        succeed(shell(host, "#", "echo " + address(other) + " " + other + " >>/etc/hosts"));
-      }
-    }
-    succeed(
-        shell(
-            host,
-            "#",
-            "cd /opt/zeppelin; mkdir -p logs notebook run; chown zeppelin lib;"
-                + " chown -hR zeppelin conf logs notebook run"));
+    site.onEach(
+        Site.SERVERS,
+        host ->
+            site.run(
+                host + "#",
+                "set -e; rm -r /opt/zeppelin-cluster* /opt/bin/zeppelin-cluster /var/lib/zeppelin-secrets/*"
+                    + " /etc/systemd/system/zeppelin.service /opt/zeppelin/conf/{shiro.ini,zeppelin-site.xml};"
+                    + " systemctl daemon-reload; cp /shared/*.tar.gz /tmp;"
+                    + (" [ -e " + DAEMON + " ] || install /shared/daemon " + DAEMON + ";")
+                    + " echo \"export JAVA_TOOL_OPTIONS='$JAVA_TOOL_OPTIONS'\" >>/opt/zeppelin/conf/zeppelin-env.sh;"
+                    + " hosts=$(grep -vw $HOSTNAME /etc/hosts); printf '%s\\n' \"$hosts\" \"127.0.1.1 $HOSTNAME\" >/etc/hosts"));
+    StartedClusters.SERVERS.addAndGet(Site.SERVERS.size());
   }
 
   @After
-  public void removeMachines() throws Exception {
-    for (String host : booted) {
-      succeed(machine("remove", host));
+  public void removeMachines() throws IOException {
+    if (site != null) {
+      site.close();
     }
-    if (subnet != null) {
-      succeed(command(RealCluster.machineScript(), "remove-subnet", top, subnet));
+  }
+
+  private static List<Manual.Command> commands(String section) throws IOException {
+    return Manual.blocks("first-cluster.md").stream()
+        .filter(block -> block.section.endsWith(section))
+        .flatMap(block -> block.commands.stream())
+        .map(step -> step.with(text -> text.replace("/usr/local/bin/", "/opt/bin/")))
+        .map(step -> step.with(text -> text.equals("proxy") ? "admin" : text))
+        .collect(Collectors.toList());
+  }
+
+  private void type(String section) throws Exception {
+    for (Manual.Command command : commands(section)) {
+      site.type(command);
+    }
+  }
+
+  private static String found(String pattern, String text) {
+    Matcher match = Pattern.compile(pattern).matcher(text);
+    assertTrue(text, match.find());
+    return match.group(1);
+  }
+
+  private String refused(String prompt, String command) throws Exception {
+    String before = site.run(prompt, STATE);
+    String said = site.run(prompt, "! " + command);
+    System.out.print(said);
+    assertEquals(before, site.run(prompt, STATE));
+    return said;
+  }
+
+  @Test
+  public void thePageLeadsFromAServerWithNotesUsersAndFiles() throws Exception {
+    site.run("host1#", "install -d -o zeppelin /data; echo 1010 >/data/total");
+    Logins.write(site.shared("shiro.ini"));
+    site.run(
+        "host1$",
+        "cd /opt/zeppelin/conf; cp /shared/shiro.ini .; echo '"
+            + PRIVATE_NOTES
+            + "' >zeppelin-site.xml;"
+            + (" cd; " + DAEMON + " start >/dev/null 2>&1"));
+    RealCluster plain = site.at("host1", 8080);
+    plain.awaitText("the plain server", () -> plain.raw(1, "/version"), "version");
+    RealCluster owner = plain.as(1, "bob", "autumn");
+    String sales = owner.note(1, "Sales", "%sample sh cat /data/total");
+    String paragraph = owner.paragraphIds(1, sales).get(0);
+    String total = owner.run(1, sales, paragraph).success();
+    assertHas(total, "1010");
+
+    type("unpack-the-module");
+    String question = refused("host1#", INIT);
+    assertHas(owner.raw(1, "/notebook/" + sales), "1010");
+    String answer =
+        question
+            .lines()
+            .map(String::strip)
+            .filter(line -> line.startsWith("--set "))
+            .collect(Collectors.joining(" "));
+    assertHas(answer, "folders=/data");
+    site.onEach(
+        List.of("host2", "host3"), host -> site.run(host + "#", "install -d -o zeppelin /data"));
+    for (Manual.Command command : commands("form-the-cluster")) {
+      Turns.inTurn(() -> typeWithInput(command, answer));
+    }
+
+    List<Manual.Command> balancer = commands("start-the-load-balancer");
+    site.type(balancer.get(0));
+    site.run("host1$", "cp zeppelin.cfg /shared");
+    site.run("admin#", "cp /shared/zeppelin.cfg /etc/haproxy");
+    site.type(balancer.get(1));
+    RealCluster bob = site.at("admin", 80).as(1, "bob", "autumn");
+    assertEquals(total, bob.run(1, sales, paragraph).success());
+    RealCluster eve = site.at("host3", 8080).as(1, "eve", "winter");
+    assertEquals(403, eve.call(1, "GET", "/notebook/" + sales, null).statusCode());
+
+    List<Manual.Command> crash = commands("kill-a-server");
+    site.type(crash.get(0));
+    bob.awaitText("a run", () -> bob.run(1, sales, paragraph).text, "1010");
+    site.at("host2", 8080).awaitOnline(1);
+    Manual.Command status = crash.get(1);
+    Await.until("good health", () -> status.shows(site.run("host3$", status.text + " || true")));
+    assertHas(site.run("host3#", "systemctl cat zeppelin"), "drain --wait --local /opt/zeppelin");
+    assertLacks(
+        site.run("host3#", "find /opt/zeppelin/conf /opt/zeppelin/cluster -user root"), "/");
+  }
+
+  private void typeWithInput(Manual.Command command, String answer) throws InterruptedException {
+    try {
+      String input = token == null ? " " + answer : " <<<" + token;
+      String printed =
+          site.type(command.with(text -> text.equals(command.text) ? text + input : text));
+      token = token == null ? found("token.*:\n +(\\S+)", printed) : token;
+    } catch (Exception e) {
+      throw new AssertionError(e);
     }
   }
 
   @Test
-  public void eachCommandPrintsWhatThePageShows() throws Exception {
-    String version = Manual.version();
-    List<Manual.Command> steps =
-        Manual.blocks("first-cluster.md").stream()
-            .flatMap(block -> block.commands.stream())
-            .map(step -> step.with(text -> text.replace("VERSION", version)))
-            .collect(Collectors.toList());
-    assertFalse("the page has no commands", steps.isEmpty());
-    for (Manual.Command step : steps) {
-      if (step.text.endsWith("zeppelin-daemon.sh start")) {
-        Turns.inTurn(() -> start(step));
-      } else {
-        play(step);
-      }
+  public void zeppelinsUserBeginsWithAnEmptyServerAndReplacesAMachine() throws Exception {
+    type("unpack-the-module");
+    site.run("host1$", "printf '[urls]\\n/** = anon\\n' >/opt/zeppelin/conf/shiro.ini");
+    assertHas(refused("host1$", INIT), "--anonymous");
+    site.run("host1$", "rm /opt/zeppelin/conf/shiro.ini");
+
+    String printed = site.run("host1$", INIT);
+    System.out.print(printed);
+    String password = found("password: (\\S+)", printed);
+    token = found("token.*:\n +(\\S+)", printed);
+    assertLacks(site.run("host1$", "cat /opt/zeppelin/conf/shiro.ini"), password);
+    RealCluster first = site.at("host1", 8080);
+    assertLacks(first.call(1, "GET", "/notebook", null).body(), "\"OK\"");
+    String note = first.as(1, "admin", password).note(1, "first", "%md kept");
+    String pid = site.run("host1$", PID);
+    assertHas(site.run("host1$", INIT), "running already", token);
+    assertEquals(pid, site.run("host1$", PID));
+
+    String join = "zeppelin-cluster join host1 /opt/zeppelin";
+    assertHas(refused("host2$", join + " <<<another-token-of-some-length"), "Check the token");
+    site.run("host2$", "echo {} >/opt/zeppelin/notebook/Own_2OWN00001.zpln");
+    assertHas(refused("host2$", join + " <<<" + token), "notes of its own");
+    site.run("host2$", "rm /opt/zeppelin/notebook/Own*; mkdir /opt/zeppelin/interpreter/extra");
+    assertHas(
+        refused("host2$", join + " <<<" + token), "Interpreters missing on host1:6000: extra");
+    site.run("host2$", "rmdir /opt/zeppelin/interpreter/extra");
+    String unsafe = " --set zeppelin.cluster.interpreter.folders=/opt";
+    assertHas(refused("host2$", join + unsafe + " <<<" + token), "Nothing was changed");
+
+    assertHas(site.run("host2$", join + " <<<" + token), "Join a third");
+    site.run("host3$", "cp -a /opt/zeppelin/conf ~/unpacked; echo " + token + " >~/token");
+    assertHas(site.run("host3$", join + " --token-file token"), "has 3 servers");
+    for (String host : Site.SERVERS) {
+      assertHas(
+          site.run(host + "$", "zeppelin-cluster settings /opt/zeppelin"),
+          "zeppelin.cluster.addr=host1:6000,host2:6000,host3:6000");
     }
-    for (String host : SERVERS) {
-      List<String> proof = shell(host, "$", "grep -q 'directory is shared' /opt/zeppelin/logs/*");
-      Await.until("the shared folder on " + host, () -> run(proof).status == 0);
-    }
-  }
 
-  /** Waits without the command line, whose JVMs would take the processors from the servers. */
-  private void start(Manual.Command step) throws IOException, InterruptedException {
-    play(step);
-    Launcher.USUAL.at(top, server -> address("host1"), 8080, Map.of()).awaitOnline(1);
-  }
-
-  private void play(Manual.Command step) throws IOException, InterruptedException {
-    for (String host : step.machine.equals("all") ? SERVERS : List.of(step.machine)) {
-      try {
-        type(host, step);
-      } catch (Exception | AssertionError e) {
-        String logs = run(shell(host, "#", "tail -n 30 /opt/zeppelin/logs/*")).said;
-        throw new AssertionError(
-            step + "but " + host + " printed:\n" + last.said + "Its logs:\n" + logs, e);
-      }
-    }
-  }
-
-  private void type(String host, Manual.Command step) throws Exception {
-    String line = step.text;
-    Matcher copy = COPY.matcher(line);
-    List<String> command = shell(host, step.prompt, copy.matches() ? withoutSsh(copy) : line);
-    if (line.startsWith("zeppelin-cluster status") || line.startsWith("curl")) {
-      // These only read, and a person repeats them while servers start or take over.
-      Await.until("the shown output", () -> prints(command, step));
-    } else {
-      assertTrue(prints(command, step));
-      assertEquals(0, last.status);
-    }
-  }
-
-  private boolean prints(List<String> command, Manual.Command step)
-      throws IOException, InterruptedException {
-    last = run(command);
-    return step.shows(last.said);
-  }
-
-  private String withoutSsh(Matcher copy) throws Exception {
-    String content = succeed(shell(copy.group(1), "$", "base64 -w 0 " + copy.group(2)));
-    String mode = succeed(shell(copy.group(1), "$", "stat --printf %a " + copy.group(2)));
-    return String.format("base64 -d <<<%1$s >%3$s; chmod %2$s %3$s", content, mode, copy.group(3));
-  }
-
-  private List<String> shell(String host, String prompt, String line) {
-    return machine(
-        prompt.equals("#") ? "run-as-root" : "run",
-        host,
-        "env",
-        "-i",
-        "--chdir=/home/zeppelin",
-        "PATH=" + JAVA + "/bin:/usr/local/bin:/usr/bin:/bin:/usr/sbin",
-        "JAVA_HOME=" + JAVA,
-        "HOME=/home/zeppelin",
-        "USER=zeppelin",
-        "LANG=C.UTF-8",
-        "ZEPPELIN_MEM=-Xmx512m " + RealCluster.FAST_START,
-        "bash",
-        "--norc",
-        "-ec",
-        line);
-  }
-
-  private List<String> machine(String action, String host, String... arguments) {
-    List<String> command = command(RealCluster.machineScript(), action, top.resolve(host));
-    command.addAll(List.of(arguments));
-    return command;
-  }
-
-  private String address(String host) {
-    return "198.18." + subnet + "." + (MACHINES.indexOf(host) + 1);
+    site.run(
+        "host3$",
+        "set -e; kill -KILL $("
+            + PID
+            + "); cd /opt/zeppelin;"
+            + " rm -r cluster conf lib/zeppelin-cluster* /var/lib/zeppelin-secrets/*; mv ~/unpacked conf");
+    RealCluster admin = first.as(1, "admin", password);
+    admin.awaitHealth(1, "host3 does not answer");
+    assertHas(
+        site.run("host3$", "zeppelin-cluster join host2 /opt/zeppelin <token"), "has 3 servers");
+    assertHas(site.at("host3", 8080).as(1, "admin", password).raw(1, "/notebook/" + note), "kept");
+    admin.awaitHealth(1, "All is well: 3 of 3");
   }
 }

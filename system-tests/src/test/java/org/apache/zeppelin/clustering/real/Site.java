@@ -75,6 +75,12 @@ final class Site implements Closeable {
     script("boot", machine);
   }
 
+  /** For requests to one machine, as its server 1. */
+  RealCluster at(String machine, int port) {
+    String number = machine.equals(ADMIN) ? "9" : machine.substring("host".length());
+    return Launcher.USUAL.at(top, any -> "198.18." + subnet + "." + number, port, Map.of());
+  }
+
   /** A file in the folder {@code /shared} of all machines. */
   Path shared(String name) {
     return top.resolve("shared").resolve(name);

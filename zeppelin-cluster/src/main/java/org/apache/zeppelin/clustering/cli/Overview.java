@@ -20,6 +20,7 @@ final class Overview {
   private static final Map<String, List<Class<?>>> GROUPS = new LinkedHashMap<>();
 
   static {
+    group("Set up a cluster", InitCommand.class, JoinCommand.class, LoadBalancerCommand.class);
     group(
         "Show the cluster",
         StatusCommand.class,

@@ -78,8 +78,7 @@ final class ZeppelinJvm {
     try {
       ZeppelinJvm found =
           new ZeppelinJvm(Path.of(System.getenv().getOrDefault("ZEPPELIN_HOME", USUAL_HOME)));
-      String conf = System.getenv().getOrDefault("ZEPPELIN_CONF_DIR", found.conf().toString());
-      String owner = Files.getOwner(Path.of(conf)).getName();
+      String owner = Files.getOwner(found.conf()).getName();
       return Optional.of(found).filter(any -> owner.equals(System.getProperty("user.name")));
     } catch (CommandException | IOException e) {
       return Optional.empty();
@@ -125,7 +124,7 @@ final class ZeppelinJvm {
       command.addAll(main);
       ProcessBuilder builder = new ProcessBuilder(command);
       builder.environment().put("ZEPPELIN_HOME", home.toAbsolutePath().toString());
-      builder.environment().putIfAbsent("ZEPPELIN_CONF_DIR", conf().toString());
+      builder.environment().put("ZEPPELIN_CONF_DIR", conf().toString());
       return use.of(builder.redirectError(ProcessBuilder.Redirect.INHERIT).start());
     } finally {
       Files.deleteIfExists(script);
@@ -134,7 +133,10 @@ final class ZeppelinJvm {
   }
 
   /** {@code install.sh --conf} records another folder than Zeppelin's own. */
-  private Path conf() throws IOException {
+  Path conf() throws IOException {
+    if (System.getenv("ZEPPELIN_CONF_DIR") != null) {
+      return Path.of(System.getenv("ZEPPELIN_CONF_DIR"));
+    }
     Path own = home.toAbsolutePath().resolve("conf");
     Path marker = home.resolve("lib/zeppelin-cluster.installed");
     if (Files.exists(own.resolve("zeppelin-cluster-env.sh")) || !Files.isReadable(marker)) {

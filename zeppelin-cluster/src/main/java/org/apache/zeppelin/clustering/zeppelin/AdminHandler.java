@@ -32,13 +32,16 @@ final class AdminHandler implements AdminCalls {
   private final Browsers browsers;
   private final RestGateway rest;
   private final AuditGateway audit;
+  private final JoiningServers joining;
 
   AdminHandler(
       ProcessLogs processes,
       Notices notices,
       Browsers browsers,
       RestGateway rest,
-      AuditGateway audit) {
+      AuditGateway audit,
+      JoiningServers joining) {
+    this.joining = joining;
     this.rest = rest;
     this.audit = audit;
     this.processes = processes;
@@ -61,7 +64,10 @@ final class AdminHandler implements AdminCalls {
   @Override
   public String administer(String method, String path, String body) {
     byte[] content = body.getBytes(StandardCharsets.UTF_8);
-    ClusterRest.Answer answer = rest.administer(method, path, content);
+    ClusterRest.Answer answer =
+        joining
+            .answer(method + " " + path, body)
+            .orElseGet(() -> rest.administer(method, path, content));
     audit.administered(method, "cluster/" + path, content, answer.status());
     return answer.json();
   }

@@ -327,7 +327,12 @@ final class MemberFactory {
 
   AdminHandler admin(MemberInterpreters interpreters, Browsers browsers) {
     return new AdminHandler(
-        interpreters.logs(), gateways.notices, browsers, rest(), gateways.audit);
+        interpreters.logs(),
+        gateways.notices,
+        browsers,
+        rest(),
+        gateways.audit,
+        new JoiningServers(settings));
   }
 
   Notices notices() {

@@ -163,13 +163,13 @@ public class RestAnswersTest {
   }
 
   @Test
-  public void theServicePortChangesOnlyDrainsAndBackups() {
+  public void theServicePortOnlyDrainsBacksUpAndAddsServers() {
     RestAnswers answers = handlers(Optional.empty());
     byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
     assertEquals(200, answers.administer("POST", "backup", body).status());
     assertEquals(200, answers.administer("DELETE", "servers/a:1/drain", body).status());
     assertEquals(403, answers.administer("DELETE", "servers/a:1", body).status());
-    for (String path : List.of("tokens", "restore", "lockouts", "servers")) {
+    for (String path : List.of("tokens", "restore", "lockouts", "servers/a:1/lead")) {
       assertEquals(path, 403, answers.administer("POST", path, body).status());
     }
   }

@@ -34,7 +34,8 @@ public final class ClusterSettings {
   private static final String NO_RECOVERY =
       "org.apache.zeppelin.interpreter.recovery.NullRecoveryStorage";
 
-  private static final int SERVICE_PORT_OFFSET = 1_000;
+  /** From the Raft port to the default service port. */
+  public static final int SERVICE_PORT_OFFSET = 1_000;
 
   /** What a server needs in zeppelin.cluster.dir, which can also have files of others. */
   private static final List<String> DATA = List.of("member", "raft", "notes");

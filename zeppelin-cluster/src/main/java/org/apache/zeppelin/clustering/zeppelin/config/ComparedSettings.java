@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Setting;
@@ -93,8 +98,20 @@ public final class ComparedSettings {
     return port.isEmpty() ? eventRange : port + ":" + port;
   }
 
-  /** The directory that has one directory for each interpreter. */
-  public Path interpreters() {
-    return home.resolve(reader.text("zeppelin.interpreter.dir", "interpreter"));
+  /** The names of the installed interpreters. */
+  public Set<String> interpreterNames() throws IOException {
+    return foldersIn(home.resolve(reader.text("zeppelin.interpreter.dir", "interpreter")));
+  }
+
+  /** Empty if the directory is missing. */
+  public static Set<String> foldersIn(Path directory) throws IOException {
+    Set<String> names = new TreeSet<>();
+    if (Files.isDirectory(directory)) {
+      try (DirectoryStream<Path> entries =
+          Files.newDirectoryStream(directory, Files::isDirectory)) {
+        entries.forEach(entry -> names.add(entry.getFileName().toString()));
+      }
+    }
+    return names;
   }
 }

@@ -31,20 +31,11 @@ final class FactComparison {
           "Both servers are " + here.server + " in their settings",
           "Set zeppelin.cluster.server to a different entry of zeppelin.cluster.addr on each");
     }
-    if (!here.zeppelin.equals(other.zeppelin)) {
-      findings.problem(
-          "This server has Zeppelin "
-              + here.zeppelin
-              + ", and "
-              + other.server
-              + " has "
-              + other.zeppelin,
-          "Install the same release on all servers");
-    }
+    releases(here.zeppelin, other.server, other.zeppelin, findings);
     here.addresses.forEach(this::address);
     here.settings.forEach(this::setting);
-    interpreters(here.interpreters, other.interpreters, other.server);
-    interpreters(other.interpreters, here.interpreters, here.server);
+    interpreters(here.interpreters, other.interpreters, other.server, findings);
+    interpreters(other.interpreters, here.interpreters, here.server, findings);
     if (Collections.disjoint(List.of(here.trust.split("\\|")), List.of(other.trust.split("\\|")))) {
       findings.problem(
           "This server and " + other.server + " have different secrets or certificate authorities",
@@ -102,7 +93,16 @@ final class FactComparison {
     return value.isEmpty() ? "not set" : value;
   }
 
-  private void interpreters(Set<String> present, Set<String> elsewhere, String server) {
+  static void releases(String own, String server, String ofServer, Findings findings) {
+    if (!own.equals(ofServer)) {
+      findings.problem(
+          "This server has Zeppelin " + own + ", and " + server + " has " + ofServer,
+          "Install the same release on all servers");
+    }
+  }
+
+  static void interpreters(
+      Set<String> present, Set<String> elsewhere, String server, Findings findings) {
     Set<String> missing = new TreeSet<>(present);
     missing.removeAll(elsewhere);
     if (!missing.isEmpty()) {

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -55,7 +54,7 @@ final class FactReader {
         zeppelin,
         addresses(),
         values,
-        names(compared.interpreters()),
+        compared.interpreterNames(),
         trust(),
         Files.isRegularFile(shiro) ? checksum(Files.readAllBytes(shiro)) : "",
         notes.isPresent() ? storageId(notes.get()) : "",
@@ -75,17 +74,6 @@ final class FactReader {
           .ifPresent(address -> addresses.put(settings.ownHost(), address));
     }
     return addresses;
-  }
-
-  static Set<String> names(Path directory) throws IOException {
-    Set<String> names = new TreeSet<>();
-    if (Files.isDirectory(directory)) {
-      try (DirectoryStream<Path> entries =
-          Files.newDirectoryStream(directory, Files::isDirectory)) {
-        entries.forEach(entry -> names.add(entry.getFileName().toString()));
-      }
-    }
-    return names;
   }
 
   /** A secret determines the key of its authority, but the certificate is new at each start. */

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
@@ -58,12 +59,13 @@ public final class ServiceRelay {
   }
 
   private static void relay(ClusterSettings settings, PrintStream out) throws IOException {
-    ClusterIdentity identity = MetadataServer.storedIdentity(settings.config());
+    // A server that has just been started may have no identity yet.
+    Supplier<ClusterIdentity> identity = () -> MetadataServer.storedIdentity(settings.config());
     RpcSockets sockets =
         ClusterTls.open(settings.security())
             .map(tls -> RpcSockets.tls(tls, caller -> false))
             .orElseGet(RpcSockets::plain)
-            .of(() -> identity, caller -> false);
+            .of(identity, caller -> false);
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     try (RpcClients clients = new RpcClients(settings.config(), sockets, System::nanoTime)) {

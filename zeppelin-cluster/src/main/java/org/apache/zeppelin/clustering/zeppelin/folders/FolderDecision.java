@@ -14,7 +14,6 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.files.DurableFiles;
-import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -68,14 +67,7 @@ public final class FolderDecision {
     if (isMade() || Files.exists(data.resolve(NEW_SITE))) {
       return false;
     }
-    Optional<Path> notebook = folders.files().notebook();
-    return remote
-        || Files.exists(data.resolve("member"))
-        || (notebook.isPresent()
-            && !new NotebookDirectory(notebook.get())
-                .byId().values().stream()
-                    .map(NotebookDirectory::notePath)
-                    .allMatch(FormerPermissions::isExample));
+    return remote || Files.exists(data.resolve("member")) || folders.files().hasOwnNotes();
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -19,6 +20,7 @@ import org.apache.zeppelin.clustering.confinement.RealPath;
 import org.apache.zeppelin.clustering.confinement.ServerPaths;
 import org.apache.zeppelin.clustering.confinement.ServerPaths.Kind;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.threads.TimeLimit;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
@@ -328,6 +330,15 @@ public final class ServerFiles {
   /** The keytab with which Zeppelin's script logs in before it starts Spark. */
   public Optional<Path> keytab() {
     return local(ConfVars.ZEPPELIN_SERVER_KERBEROS_KEYTAB);
+  }
+
+  /** Whether Zeppelin's directory of notes has others than the tutorials. */
+  public boolean hasOwnNotes() throws IOException {
+    return notebook().isPresent()
+        && !new NotebookDirectory(notebook().orElseThrow())
+            .byId().values().stream()
+                .map(NotebookDirectory::notePath)
+                .allMatch(FormerPermissions::isExample);
   }
 
   Optional<Path> notebook() {

@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.probe.Probe.Outcome;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.security.TestAuthority;
+import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -172,7 +173,7 @@ public class ChecksTest {
   public void onlyDirectoriesAreInterpreters() throws Exception {
     folder.newFolder("md");
     folder.newFile("README");
-    assertEquals(Set.of("md"), FactReader.names(folder.getRoot().toPath()));
+    assertEquals(Set.of("md"), ComparedSettings.foldersIn(folder.getRoot().toPath()));
   }
 
   private void takeover(Set<Integer> listening, Outcome others, String events, String processes)

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.apache.zeppelin.clustering.cli.client.CommandException;
+import org.apache.zeppelin.clustering.cli.client.ExitStatus;
+import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.files.SavedText;
+import org.apache.zeppelin.clustering.metadata.Membership;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Turns a plain Zeppelin into the first server of a cluster. */
+@Command(
+    name = "init",
+    description = {
+      "Turns the Zeppelin on this machine into a cluster of one server, with its notes and logins.",
+      "Checks the machine, creates the secret, installs the module, and restarts Zeppelin: as root"
+          + " with systemd, and otherwise with its daemon script. A Zeppelin without logins gets"
+          + " the user admin. If a check fails, nothing is changed. The command can be repeated."
+    })
+final class InitCommand extends SetupCommand {
+
+  @Parameters(paramLabel = "ZEPPELIN_HOME", description = "directory of Zeppelin")
+  private Path home;
+
+  @Option(
+      names = "--url",
+      required = true,
+      paramLabel = "URL",
+      description = "the address that users will open, such as that of the load balancer")
+  private String url;
+
+  @Option(
+      names = "--anonymous",
+      description = "need no logins, so that everybody who reaches the cluster can run code")
+  private boolean anonymous;
+
+  @Override
+  Path home() {
+    return home.toAbsolutePath().normalize();
+  }
+
+  @Override
+  List<String> arguments() {
+    return List.of("init", home().toString(), "--url=" + url, "--anonymous=" + anonymous);
+  }
+
+  @Override
+  String readInput() throws CommandException {
+    origin();
+    return "";
+  }
+
+  /** As a browser sends it. */
+  private String origin() throws CommandException {
+    if (!url.matches("(?i)https?://[\\w.-]+(:\\d{1,5})?(/[!-~]*)?")) {
+      throw new CommandException(
+          ExitStatus.USAGE, "--url " + url + " is no address such as https://zeppelin.example.org");
+    }
+    String origin = url.toLowerCase(Locale.ROOT).replaceFirst("(?<=[^:/])/.*", "");
+    return origin.replaceFirst(origin.startsWith("https") ? ":443$" : ":80$", "");
+  }
+
+  @Override
+  List<String> configure(Json zeppelin, String input, Setup setup)
+      throws CommandException, IOException {
+    List<String> options = new ArrayList<>();
+    String id = ownId(zeppelin);
+    if (zeppelin.get("id").text().isEmpty()) {
+      set(options, "zeppelin.cluster.addr", id);
+      Path left = secrets().resolve("cluster-secret");
+      String secret = Files.exists(left) ? SavedText.read(left).strip() : FirstLogin.random(32);
+      set(options, "zeppelin.cluster.secret.file", setup.storeSecret(secrets(), secret));
+    } else if (zeppelin.get("secret").text().isEmpty()) {
+      throw new CommandException(
+          ExitStatus.USAGE, id + " has the settings of a cluster already. Start it as usual");
+    }
+    // The name of a machine often has a loopback address there, and no other server is known yet.
+    set(options, "zeppelin.cluster.bind", "0.0.0.0");
+    set(options, "zeppelin.server.addr", "0.0.0.0");
+    Set<String> origins = new LinkedHashSet<>(List.of(origin()));
+    zeppelin.get("origins").items().forEach(origin -> origins.add(origin.text().strip()));
+    if (!origins.contains("*")) {
+      set(options, "zeppelin.server.allowed.origins", String.join(",", origins));
+    }
+    if (zeppelin.get("eventPorts").text().equals(":")) {
+      set(options, "zeppelin.server.rpc.portRange", "7001:7001");
+    }
+    if (zeppelin.get("processPorts").text().equals(":")) {
+      set(options, "zeppelin.interpreter.rpc.portRange", "7002:7199");
+    }
+    if (zeppelin.get("open").isTrue() && !anonymous) {
+      addLogins(setup);
+    }
+    return options;
+  }
+
+  private void addLogins(Setup setup) throws CommandException, IOException {
+    Path shiro = new ZeppelinJvm(home()).conf().resolve("shiro.ini");
+    if (Files.exists(shiro)) {
+      throw new CommandException(
+          ExitStatus.USAGE,
+          shiro
+              + " lets everybody run code, with '/** = anon'. Change that to authc, or add"
+              + " --anonymous");
+    }
+    FirstLogin login = new FirstLogin();
+    setup.write(shiro, login.shiroIni().getBytes(StandardCharsets.UTF_8));
+    // At once, because the file stays after an interruption.
+    say("Zeppelin has no logins. Creating the user admin, with this password: " + login.password());
+  }
+
+  @Override
+  void finish(Json zeppelin) throws CommandException, IOException, InterruptedException {
+    try (LocalConnection server = LocalConnection.open(new ZeppelinJvm(home()))) {
+      await(() -> obstacleOf(zeppelin, server.inspect("servers").get("body").items()));
+    }
+    String id = zeppelin.get("id").text();
+    String member = id.equals(withPort(Membership.host(id))) ? Membership.host(id) : id;
+    say(id + " serves users. Its directory notebook is no longer updated, so set up backups.");
+    say("Run this on each other machine:");
+    say("  zeppelin-cluster join " + member + " " + home());
+    say("It asks for this token. Whoever has the token can read all notes:");
+    say("  " + SavedText.read(Path.of(zeppelin.get("secret").text())).strip());
+    say("Afterwards, this prints the file for HAProxy, or with nginx that for nginx:");
+    say("  zeppelin-cluster load-balancer haproxy --local " + home());
+  }
+}

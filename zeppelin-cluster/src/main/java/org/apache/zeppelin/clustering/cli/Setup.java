@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.cli.client.CommandException;
+import org.apache.zeppelin.clustering.cli.client.ExitStatus;
+
+/**
+ * The changes that {@code init} and {@code join} make to a plain Zeppelin. Unless {@link #keep} was
+ * called, closing undoes them. For Zeppelin's user.
+ */
+final class Setup implements AutoCloseable {
+
+  private final Path home;
+  private final Path conf;
+  private final Map<Path, byte[]> before = new HashMap<>();
+  private final List<Path> created = new ArrayList<>();
+  private boolean kept;
+
+  Setup(Path home, Path conf) throws IOException {
+    this.home = home;
+    this.conf = conf;
+    for (Path file : files()) {
+      before.put(file, Files.readAllBytes(file));
+    }
+  }
+
+  /** A running Zeppelin writes its JSON files itself. */
+  private List<Path> files() throws IOException {
+    try (Stream<Path> settings = Files.walk(conf.toRealPath());
+        Stream<Path> lib = Files.list(home.resolve("lib"))) {
+      return Stream.concat(
+              settings.filter(file -> !file.toString().matches(".*\\.json[^/]*")),
+              lib.filter(file -> file.getFileName().toString().startsWith("zeppelin-cluster")))
+          .filter(Files::isRegularFile)
+          .collect(Collectors.toList());
+    }
+  }
+
+  /** Creates or replaces a file in one step. Only its owner can read a new one. */
+  void write(Path file, byte[] content) throws IOException {
+    Path folder = Files.createDirectories(file.getParent());
+    Path unfinished = Files.createTempFile(folder, ".unfinished-", "");
+    Files.write(unfinished, content);
+    if (Files.exists(file)) {
+      Path real = file.toRealPath();
+      Files.setPosixFilePermissions(unfinished, Files.getPosixFilePermissions(real));
+      Files.move(unfinished, real, StandardCopyOption.REPLACE_EXISTING);
+    } else {
+      created.add(file);
+      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  /** Gives conf the file of another server. A different one that it had goes to before-join. */
+  void adopt(String name, byte[] content) throws IOException {
+    Path file = conf.resolve(name).normalize();
+    if (!file.startsWith(conf)) {
+      throw new IOException(name + " is no file of conf");
+    }
+    Path former = conf.resolve("before-join").resolve(name);
+    if (Files.exists(file) && !Files.exists(former)) {
+      byte[] present = Files.readAllBytes(file);
+      if (!Arrays.equals(present, content)) {
+        write(former, present);
+      }
+    }
+    write(file, content);
+  }
+
+  /** Returns the file. */
+  Path storeSecret(Path folder, String secret) throws IOException {
+    Files.createDirectories(
+        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Path file = folder.resolve("cluster-secret");
+    write(file, (secret + "\n").getBytes(StandardCharsets.UTF_8));
+    return file;
+  }
+
+  /** Runs install.sh and doctor. They print what is wrong. */
+  void install(List<String> options) throws CommandException, IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(Archive.file("bin/install.sh").toString()));
+    command.addAll(List.of("--conf", conf.toString()));
+    command.addAll(options);
+    command.add(home.toString());
+    require(command);
+    require(List.of(Archive.file("bin/zeppelin-cluster").toString(), "doctor", home.toString()));
+  }
+
+  private static void require(List<String> command)
+      throws CommandException, IOException, InterruptedException {
+    Process check = new ProcessBuilder(command).redirectErrorStream(true).start();
+    check.getOutputStream().close();
+    String said = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (check.waitFor() != 0) {
+      throw new CommandException(
+          ExitStatus.PROBLEM,
+          said
+              + "Nothing was changed. Correct this, and repeat the command. It takes the option"
+              + " --set, as install.sh does.");
+    }
+  }
+
+  void keep() {
+    kept = true;
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (kept) {
+      return;
+    }
+    List<Path> added = new ArrayList<>(files());
+    added.addAll(created);
+    // In this order, so that no script of Zeppelin reads a file that is gone.
+    for (Map.Entry<Path, byte[]> each : before.entrySet()) {
+      Path file = each.getKey();
+      if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), each.getValue())) {
+        write(file, each.getValue());
+      }
+    }
+    for (Path file : added) {
+      if (Files.exists(file)
+          && !before.containsKey(file)
+          && !before.containsKey(file.toRealPath())) {
+        Files.delete(file);
+      }
+    }
+    conf.resolve("before-join").toFile().delete();
+  }
+}

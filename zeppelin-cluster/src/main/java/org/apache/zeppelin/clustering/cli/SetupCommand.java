@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.cli;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.cli.client.CommandException;
+import org.apache.zeppelin.clustering.cli.client.ExitStatus;
+import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.config.ServerIds;
+import org.apache.zeppelin.clustering.metadata.Membership;
+import picocli.CommandLine.Option;
+
+/**
+ * The course of {@code init} and {@code join}: configure, start, and wait. Each step looks at what
+ * is there, so the command can be repeated.
+ *
+ * <p>Root only starts the server. For the other steps it runs the command again as Zeppelin's user,
+ * because that user can change the scripts which they read.
+ */
+abstract class SetupCommand extends Subcommand {
+
+  private static final int RAFT_PORT = 6000;
+  private static final Path SECRETS = Path.of("/var/lib/zeppelin-secrets");
+  private static final Duration START = Duration.ofMinutes(4);
+  private static final long POLL_MILLIS = 1_000;
+  private static final int CONNECT_MILLIS = 2_000;
+
+  /** The exit status of the first step if the server is a member that runs already. */
+  private static final int RUNS = 100;
+
+  /** Names the only {@link Step} of a command that root has started for Zeppelin's user. */
+  private static final String STEP = "ZEPPELIN_CLUSTER_STEP";
+
+  private enum Step {
+    /** No program may have the web port. */
+    CONFIGURE,
+    /** The next step stops the Zeppelin that has the web port. */
+    CONFIGURE_BESIDE_SERVER,
+    FINISH
+  }
+
+  @Option(
+      names = "--host",
+      paramLabel = "NAME[:PORT]",
+      description =
+          "the name by which the other servers reach this one (default: the name of this machine),"
+              + " and its Raft port (default: 6000)")
+  private String host = "";
+
+  @Option(
+      names = "--set",
+      paramLabel = "KEY=VALUE",
+      description = "a further setting, as for install.sh; can be repeated")
+  private List<String> settings = new ArrayList<>();
+
+  /** Gives a reason to go on waiting; empty at the end. */
+  interface Obstacle {
+    /**
+     * @throws CommandException if a server does not answer, which it may do for a while
+     */
+    Optional<String> find() throws CommandException, InterruptedException;
+  }
+
+  abstract Path home();
+
+  /** The command with its own options, for another process. */
+  abstract List<String> arguments();
+
+  /** Returns a secret that {@link #configure} needs. */
+  abstract String readInput() throws CommandException, IOException;
+
+  /**
+   * Checks this Zeppelin and writes its files.
+   *
+   * @param zeppelin what {@code SetupRelay} says about it
+   * @return options for install.sh
+   */
+  abstract List<String> configure(Json zeppelin, String input, Setup setup)
+      throws CommandException, IOException, InterruptedException;
+
+  /** Returns when the server serves users. */
+  abstract void finish(Json zeppelin) throws CommandException, IOException, InterruptedException;
+
+  @Override
+  public final Integer call() throws CommandException, IOException, InterruptedException {
+    if (System.getenv(STEP) != null) {
+      return run(
+          Step.valueOf(System.getenv(STEP)),
+          new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
+    }
+    Archive.file("bin/install.sh");
+    ServerControl server = new ServerControl(home(), user());
+    String input = readInput();
+    Step first = server.controlsServer() ? Step.CONFIGURE_BESIDE_SERVER : Step.CONFIGURE;
+    int status = runAsUser(server, first, input);
+    if (status == ExitStatus.OK) {
+      say("Starting Zeppelin" + (server.usesSystemd() ? " as the service zeppelin." : "."));
+      server.restart();
+    }
+    return status == ExitStatus.OK || status == RUNS ? runAsUser(server, Step.FINISH, "") : status;
+  }
+
+  private String user() throws CommandException, IOException {
+    String owner = Files.getOwner(new ZeppelinJvm(home()).conf()).getName();
+    if (owner.equals(ServerControl.ROOT)) {
+      throw new CommandException(
+          ExitStatus.USAGE,
+          home()
+              + " belongs to root, so all paragraphs would run as root. Give it to the user that"
+              + " runs Zeppelin, as with: chown -R zeppelin "
+              + home()
+              + "/");
+    }
+    if (!ServerControl.isRoot() && !owner.equals(System.getProperty("user.name"))) {
+      throw new CommandException(ExitStatus.USAGE, "Run this command as " + owner + ", or as root");
+    }
+    return owner;
+  }
+
+  private int runAsUser(ServerControl server, Step next, String input)
+      throws CommandException, IOException, InterruptedException {
+    if (!ServerControl.isRoot()) {
+      return run(next, input);
+    }
+    boolean newFolder = !Files.exists(SECRETS);
+    if (newFolder) {
+      ServerControl.run(home(), List.of("install", "-dm700", "-o", user(), SECRETS.toString()));
+    }
+    List<String> command = new ArrayList<>(List.of("env", STEP + "=" + next));
+    command.add(Archive.file("bin/zeppelin-cluster").toString());
+    command.addAll(arguments());
+    command.add("--host=" + host);
+    settings.forEach(setting -> command.add("--set=" + setting));
+    Process process =
+        new ProcessBuilder(server.asUser(command))
+            .directory(home().toFile())
+            .inheritIO()
+            .redirectInput(ProcessBuilder.Redirect.PIPE)
+            .start();
+    try (OutputStream in = process.getOutputStream()) {
+      in.write(input.getBytes(StandardCharsets.UTF_8));
+    }
+    int status = process.waitFor();
+    if (newFolder) {
+      // Only if it has stayed empty.
+      SECRETS.toFile().delete();
+    }
+    return status;
+  }
+
+  private int run(Step next, String input)
+      throws CommandException, IOException, InterruptedException {
+    ZeppelinJvm jvm = new ZeppelinJvm(home());
+    Json zeppelin;
+    try (RelayJvm relay = RelayJvm.setup(jvm)) {
+      zeppelin = relay.greeting();
+    }
+    if (next == Step.FINISH) {
+      finish(zeppelin);
+      return ExitStatus.OK;
+    }
+    String id = zeppelin.get("id").text();
+    if (!id.isEmpty() && listens(Membership.host(id), Membership.port(id))) {
+      say(id + " is running already, and keeps its settings. install.sh changes them.");
+      return RUNS;
+    }
+    if (next == Step.CONFIGURE && listens("localhost", (int) zeppelin.get("port").number())) {
+      throw new CommandException(
+          ExitStatus.PROBLEM,
+          "Zeppelin's port "
+              + zeppelin.get("port").number()
+              + " is in use. Stop the program that has it, and repeat the command");
+    }
+    try (Setup setup = new Setup(home(), jvm.conf())) {
+      List<String> options = new ArrayList<>(configure(zeppelin, input, setup));
+      settings.forEach(setting -> options.addAll(List.of("--set", setting)));
+      say("Installing the module, and checking this machine.");
+      setup.install(options);
+      setup.keep();
+    }
+    return ExitStatus.OK;
+  }
+
+  /** The entry of this server in {@code zeppelin.cluster.addr}. */
+  final String ownId(Json zeppelin) throws IOException {
+    String known = zeppelin.get("id").text();
+    return host.isEmpty() && !known.isEmpty()
+        ? known
+        : withPort(host.isEmpty() ? InetAddress.getLocalHost().getHostName() : host);
+  }
+
+  static String withPort(String name) {
+    return name.matches(".*:\\d+") ? name : name + ":" + RAFT_PORT;
+  }
+
+  /** The value of a {@code --set}. */
+  final Optional<String> setting(String key) {
+    return settings.stream()
+        .filter(setting -> setting.startsWith(key + "="))
+        .map(setting -> setting.substring(key.length() + 1))
+        .reduce((first, second) -> second);
+  }
+
+  /** Adds an option for install.sh, unless the administrator has given this setting. */
+  final void set(List<String> options, String key, Object value) {
+    if (setting(key).isEmpty()) {
+      options.addAll(List.of("--set", key + "=" + value));
+    }
+  }
+
+  /** No paragraph reaches either place. */
+  static Path secrets() {
+    return Files.isWritable(SECRETS)
+        ? SECRETS
+        : Path.of(System.getProperty("user.home"), ".zeppelin-secrets");
+  }
+
+  /** Prints each new obstacle. Gives up if no server has answered for {@link #START}. */
+  final void await(Obstacle obstacle) throws CommandException, InterruptedException {
+    String said = "";
+    for (long answered = System.nanoTime(); ; Thread.sleep(POLL_MILLIS)) {
+      try {
+        Optional<String> found = obstacle.find();
+        if (found.isEmpty()) {
+          return;
+        }
+        answered = System.nanoTime();
+        if (!found.get().equals(said)) {
+          said = found.get();
+          say(said);
+        }
+      } catch (CommandException e) {
+        if (System.nanoTime() - answered > START.toNanos()) {
+          throw new CommandException(
+              ExitStatus.UNREACHABLE,
+              e.getMessage()
+                  + "\nZeppelin's log in "
+                  + home().resolve("logs")
+                  + " has the cause. Correct it, and repeat the command.");
+        }
+      }
+    }
+  }
+
+  /**
+   * @param servers the answer to {@code GET servers}
+   */
+  static Optional<String> obstacleOf(Json zeppelin, List<Json> servers) throws CommandException {
+    String id = zeppelin.get("id").text();
+    Json server =
+        servers.stream()
+            .filter(each -> ServerIds.same(each.get("id").text(), id))
+            .filter(each -> each.get("state").text().equals("ONLINE"))
+            .filter(each -> !each.get("notes").get("notesToImport").isAbsent())
+            .filter(each -> listens("localhost", (int) zeppelin.get("port").number()))
+            .findFirst()
+            .orElseThrow(
+                () -> new CommandException(ExitStatus.UNREACHABLE, id + " has not started"));
+    if (server.get("notes").get("notesToImport").number() > 0) {
+      return Optional.of("Importing the notes.");
+    }
+    return Optional.of("Reading the notes from the other servers.")
+        .filter(any -> !server.get("notes").get("complete").isTrue());
+  }
+
+  private static boolean listens(String name, int port) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(name, port), CONNECT_MILLIS);
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}
