@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -146,9 +145,7 @@ final class JoinCommand extends SetupCommand {
     }
     List<String> options = new ArrayList<>();
     if (plain) {
-      for (String name : cluster.get("files").names()) {
-        setup.adopt(name, Base64.getDecoder().decode(cluster.get("files").get(name).text()));
-      }
+      setup.adopt(cluster.get("files"));
     }
     set(options, "zeppelin.cluster.addr", String.join(",", addresses));
     set(options, "zeppelin.cluster.server", id);

@@ -6,16 +6,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
+import org.apache.zeppelin.clustering.cli.client.Json;
 
 /**
  * The changes that {@code init} and {@code join} make to a plain Zeppelin. Unless {@link #keep} was
@@ -23,9 +28,12 @@ import org.apache.zeppelin.clustering.cli.client.ExitStatus;
  */
 final class Setup implements AutoCloseable {
 
+  private static final String FORMER = "before-join";
+
   private final Path home;
   private final Path conf;
   private final Map<Path, byte[]> before = new HashMap<>();
+  private final Map<Path, Set<PosixFilePermission>> modes = new HashMap<>();
   private final List<Path> created = new ArrayList<>();
   private boolean kept;
 
@@ -34,6 +42,7 @@ final class Setup implements AutoCloseable {
     this.conf = conf;
     for (Path file : files()) {
       before.put(file, Files.readAllBytes(file));
+      modes.put(file, Files.getPosixFilePermissions(file));
     }
   }
 
@@ -64,20 +73,35 @@ final class Setup implements AutoCloseable {
     }
   }
 
-  /** Gives conf the file of another server. A different one that it had goes to before-join. */
-  void adopt(String name, byte[] content) throws IOException {
-    Path file = conf.resolve(name).normalize();
-    if (!file.startsWith(conf)) {
-      throw new IOException(name + " is no file of conf");
-    }
-    Path former = conf.resolve("before-join").resolve(name);
-    if (Files.exists(file) && !Files.exists(former)) {
-      byte[] present = Files.readAllBytes(file);
-      if (!Arrays.equals(present, content)) {
-        write(former, present);
+  /**
+   * Gives conf the settings of another server. What it had instead goes to before-join.
+   *
+   * @param files the {@code content} and {@code mode} of each, by its name
+   */
+  void adopt(Json files) throws IOException {
+    Set<String> names = new TreeSet<>(List.of("shiro.ini", "zeppelin-site.xml"));
+    names.addAll(files.names());
+    for (String name : names) {
+      Path file = conf.resolve(name).normalize();
+      if (!file.startsWith(conf)) {
+        throw new IOException(name + " is no file of conf");
+      }
+      byte[] content = Base64.getDecoder().decode(files.get(name).get("content").text());
+      if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content)) {
+        continue;
+      }
+      Path former = conf.resolve(FORMER).resolve(name);
+      if (Files.exists(file) && !Files.exists(former)) {
+        write(former, Files.readAllBytes(file));
+      }
+      if (files.get(name).isAbsent()) {
+        Files.deleteIfExists(file);
+      } else {
+        write(file, content);
+        Files.setPosixFilePermissions(
+            file, PosixFilePermissions.fromString(files.get(name).get("mode").text()));
       }
     }
-    write(file, content);
   }
 
   /** Returns the file. */
@@ -129,6 +153,7 @@ final class Setup implements AutoCloseable {
       Path file = each.getKey();
       if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), each.getValue())) {
         write(file, each.getValue());
+        Files.setPosixFilePermissions(file, modes.get(file));
       }
     }
     for (Path file : added) {
@@ -138,6 +163,6 @@ final class Setup implements AutoCloseable {
         Files.delete(file);
       }
     }
-    conf.resolve("before-join").toFile().delete();
+    conf.resolve(FORMER).toFile().delete();
   }
 }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -81,12 +82,14 @@ final class JoiningServers {
   }
 
   private Map<String, Object> describe() throws IOException {
-    Map<String, String> files = new TreeMap<>();
+    Map<String, Map<String, String>> files = new TreeMap<>();
     try (Stream<Path> all = Files.walk(conf, FileVisitOption.FOLLOW_LINKS)) {
       for (Path file : all.filter(Files::isRegularFile).collect(Collectors.toList())) {
         String name = conf.relativize(file).toString();
         if (!OF_THIS_SERVER.matcher(name).matches()) {
-          files.put(name, Base64.getEncoder().encodeToString(Files.readAllBytes(file)));
+          String content = Base64.getEncoder().encodeToString(Files.readAllBytes(file));
+          String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+          files.put(name, Map.of("content", content, "mode", mode));
         }
       }
     }
