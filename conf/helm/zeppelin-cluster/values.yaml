@@ -26,7 +26,7 @@ env: []
 # servers authenticate each other. Empty: the chart creates one, and keeps it in upgrades.
 existingSecret: ""
 
-# Name of a Secret with the key "shiro.ini", which includes the lines of conf/shiro-cluster.ini.
+# Name of a Secret with the key "shiro.ini".
 # Empty: there are no logins, and everybody who reaches a pod can run code in it.
 shiroSecret: ""
 

@@ -152,7 +152,7 @@ final class TestServers {
   void up(String older, Disks disks) throws IOException, InterruptedException {
     AgentJar.write(Files.createDirectories(shared()));
     Path shiro = dir.resolve("shiro.ini");
-    Logins.writeShared(shiro);
+    Logins.writeWithStore(shiro);
     List<String> logins = new ArrayList<>(Files.readAllLines(shiro));
     for (int user = 1; user <= options.organizers; user++) {
       String login = TreeClients.login(user) + " = " + TreeClients.PASSWORD + ", guest";

@@ -102,10 +102,7 @@ final class AccessStage implements AutoCloseable {
       boolean administers = name.equals(AccessRole.ADMINISTRATOR.user);
       lines.add(name + " = secret, role-" + name + (administers ? ", admin" : ""));
     }
-    lines.add("[main]");
-    lines.add("sessionManager = org.apache.shiro.web.session.mgt.DefaultWebSessionManager");
-    lines.add("securityManager.sessionManager = $sessionManager");
-    lines.add("shiro.loginUrl = /api/login");
+    lines.add(Logins.MAIN);
     lines.add("[roles]");
     names.forEach(n -> lines.add("role-" + n + " = *"));
     lines.add("admin = *");

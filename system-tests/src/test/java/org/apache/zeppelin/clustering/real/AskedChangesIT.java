@@ -36,7 +36,7 @@ public class AskedChangesIT {
         @Override
         String[] options(TemporaryFolder files) throws IOException {
           Path shiro = files.newFile().toPath();
-          Logins.writeShared(shiro);
+          Logins.write(shiro);
           return settingsAnd("--shiro", shiro.toString());
         }
 

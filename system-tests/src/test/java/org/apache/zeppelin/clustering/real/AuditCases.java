@@ -90,7 +90,7 @@ public class AuditCases {
   }
 
   static String shiro() throws IOException {
-    return ACCOUNTS + Files.readString(Balancer.conf("shiro-cluster.ini")) + RULES;
+    return ACCOUNTS + Logins.MAIN + RULES;
   }
 
   /** The environment for servers in this folder that write an audit log. */

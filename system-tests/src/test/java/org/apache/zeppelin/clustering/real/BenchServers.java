@@ -32,7 +32,7 @@ final class BenchServers {
       Logins.write(shiro);
       all.add("--plain");
     } else {
-      Logins.writeShared(shiro);
+      Logins.writeWithStore(shiro);
       // Machines have a secret of their own, and cannot see this one.
       if (!options.contains("--machines")) {
         all.addAll(

@@ -217,8 +217,7 @@ public abstract class CompanyLogin {
 
   /** Composes shiro.ini as docs/logins.md says, with the example below this heading. */
   String shiroOfPage(String heading, Map<String, String> addresses) throws IOException {
-    String sessions = Files.readString(Balancer.conf("shiro-cluster.ini"));
-    return write(sessions + example(heading, "ini") + example("Logins", "ini"), addresses);
+    return write(example(heading, "ini") + example("Logins", "ini"), addresses);
   }
 
   /** The first block of this language below the heading, in the page about logins. */

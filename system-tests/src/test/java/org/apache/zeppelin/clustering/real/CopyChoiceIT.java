@@ -59,7 +59,7 @@ public class CopyChoiceIT {
   public void nextClusterContinuesTheCopyAtOnceWithItsPermissions() throws Exception {
     String id;
     Path shiro = FOLDER.newFolder().toPath().resolve("shiro.ini");
-    Logins.writeShared(shiro);
+    Logins.writeWithStore(shiro);
     String all = "{'owners':[],'readers':[],'writers':[],'runners':[]}";
     hdfs.write(
         "/conf/notebook-authorization.json",

@@ -49,7 +49,7 @@ public class CopyOwnersIT {
     storage = RemoteStorage.hdfs(folder.newFolder().toPath());
     Path backup = ClosedFolder.at(folder.getRoot().toPath().resolve("backup"));
     Path shiro = folder.getRoot().toPath().resolve("shiro.ini");
-    Logins.writeShared(shiro);
+    Logins.write(shiro);
     String conf =
         "zeppelin.config.fs.dir=hdfs://" + storage.relay().address() + "/zeppelin/notebook/conf";
     String[] site = {"--shiro", shiro.toString(), "--set", CONFIG_CLASS, "--set", conf};

@@ -73,7 +73,7 @@ final class CopyServers extends ExternalResource {
       Files.writeString(Path.of(configuration, "notebook-authorization.json"), permissions);
     }
     dir = newFolder();
-    Logins.writeShared(dir.resolve("shiro.ini"));
+    Logins.writeWithStore(dir.resolve("shiro.ini"));
     Logins.write(dir.resolve("plain.ini"));
     List<String> more = new ArrayList<>(released ? Released.lastOn(SERVERS) : List.of());
     more.addAll(List.of("--set", "zeppelin.cluster.notes.former.check.ms=2s"));

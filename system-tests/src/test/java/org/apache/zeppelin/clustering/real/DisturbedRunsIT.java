@@ -141,7 +141,7 @@ public class DisturbedRunsIT {
     String program = CompanyLogin.program("nginx");
     assumeTrue("machines need root", RealCluster.hasMachines());
     Path shiro = folder.newFile().toPath();
-    Logins.writeShared(shiro);
+    Logins.write(shiro);
     ann =
         Launcher.USUAL.onMachines(
             folder.newFolder().toPath(), SERVERS, "--shiro", shiro.toString());
@@ -245,7 +245,7 @@ public class DisturbedRunsIT {
   /** Returns when all runs wait in their second paragraph. */
   private void startRuns() throws Exception {
     Path shiro = folder.newFile().toPath();
-    Logins.writeShared(shiro);
+    Logins.write(shiro);
     ann = up("cluster", SERVERS, shiro, "--set", "zeppelin.notebook.cron.enable=true");
     useEngines(ann, SERVERS);
     DaemonThreads.repeat(pings, this::ping, 10, 10, TimeUnit.SECONDS);

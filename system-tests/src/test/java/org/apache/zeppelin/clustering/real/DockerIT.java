@@ -197,7 +197,7 @@ public class DockerIT {
     remove();
     Path old = unpackLastRelease();
     Path shiro = folder.getRoot().toPath().resolve("shiro.ini");
-    Logins.writeShared(shiro);
+    Logins.writeWithStore(shiro);
     rig.copy(shiro, old + "/shiro.ini");
     rig.write(old + "/compose.override.yaml", page.blocks("Logins", "yaml").get(0));
     String inOld = "cd " + old + "\n";

@@ -51,7 +51,7 @@ public final class FailoverRecording {
   public static void main(String[] arguments) throws Exception {
     Path dir = Path.of(arguments[0]);
     Path shiro = dir.resolve("shiro.ini");
-    Logins.writeShared(shiro);
+    Logins.write(shiro);
     String password = Office.PASSWORDS.get("ann");
     String nginx = LocalProgram.find("nginx").orElseThrow();
     try (RealCluster servers =

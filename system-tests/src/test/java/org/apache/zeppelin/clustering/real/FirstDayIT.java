@@ -50,7 +50,7 @@ public class FirstDayIT {
         Files.writeString(
                 folder.newFile().toPath(),
                 "[users]\nann = spring, admin\n"
-                    + Files.readString(Balancer.conf("shiro-cluster.ini"))
+                    + Logins.MAIN
                     + "[roles]\nadmin = *\n[urls]\n/api/version = anon\n/** = authc\n")
             .toString();
     copyDisk(usePlainServer());

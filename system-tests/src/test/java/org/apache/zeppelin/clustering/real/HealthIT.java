@@ -33,7 +33,7 @@ public class HealthIT {
           "zeppelin.metric.enable.prometheus=true") {
         @Override
         List<String> prepare(TemporaryFolder files, Path shiro) throws IOException {
-          Logins.writeShared(shiro);
+          Logins.write(shiro);
           Path tls = files.newFolder("tls").toPath();
           certify(tls);
           Path third = Files.copy(tls.resolve("authority.pem"), tls.resolve("third.pem"));

@@ -17,7 +17,6 @@ import static org.junit.Assert.assertTrue;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +84,8 @@ public class KubernetesIT {
     node.rig.write(
         "shiro.ini",
         "[users]\nann = spring, admin\n"
-            + Files.readString(Released.ROOT.resolve("conf/shiro-cluster.ini"))
+            + Logins.MAIN
+            + Logins.STORE
             + "[roles]\nadmin = *\n[urls]\n/** = authc\n");
     node.writeValues(
         Map.of(

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
+import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -65,6 +67,30 @@ public class LoginCases {
       }
       assertEquals(LoginServers.REDIRECTED_TO_LOGIN, ann.status(cluster.url(server)));
     }
+  }
+
+  @Test
+  public void theCookieIsSecureBehindHttps() throws Exception {
+    for (String scheme : List.of("http", "https")) {
+      List<String> cookies =
+          new Caller()
+              .withHeader("X-Forwarded-Proto", scheme)
+              .requestLogin(cluster.url(1), "fay", "snow", 60)
+              .headers()
+              .allValues("Set-Cookie");
+      String cookie =
+          cookies.stream()
+              .filter(text -> text.startsWith("JSESSIONID=") && !text.contains("deleteMe"))
+              .reduce("", (first, second) -> second);
+      assertTrue(cookie, cookie.contains("; HttpOnly"));
+      assertEquals(cookie, scheme.equals("https"), cookie.contains("; Secure"));
+    }
+  }
+
+  @Test
+  public void aRedirectHasNoSessionId() throws Exception {
+    HttpResponse<String> answer = new Caller().get(cluster.url(1) + "/api/notebook", 60);
+    assertEquals("/api/login", URI.create(answer.headers().firstValue("Location").get()).getPath());
   }
 
   /**

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Shared servers on which a login is valid on all servers. Shiro is configured with the lines from
- * conf/shiro-cluster.ini. Notes and settings stay after each class.
+ * Shared servers on which a login is valid on all servers. Their shiro.ini has no section [main].
+ * Notes and settings stay after each class.
  */
 final class LoginServers extends SharedServers {
 
@@ -32,7 +32,7 @@ final class LoginServers extends SharedServers {
   @Override
   String[] options(TemporaryFolder files) throws IOException {
     Path shiro = files.newFile("shiro.ini").toPath();
-    Files.writeString(shiro, USERS + Files.readString(Balancer.conf("shiro-cluster.ini")) + RULES);
+    Files.writeString(shiro, USERS + RULES);
     return new String[] {
       "--shiro",
       shiro.toString(),

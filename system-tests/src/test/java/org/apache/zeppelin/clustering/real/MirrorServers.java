@@ -76,7 +76,7 @@ final class MirrorServers extends SharedServers {
     Files.writeString(
         Files.createDirectories(dir().resolve("n1/notebook")).resolve("cut_2CUT00001.zpln"), "{");
     Path shiro = files.newFile().toPath();
-    Logins.writeShared(shiro);
+    Logins.write(shiro);
     Files.writeString(
         shiro, Files.readString(shiro).replace("[urls]\n", "[urls]\n/metrics = anon\n"));
     Files.createDirectory(configuration());

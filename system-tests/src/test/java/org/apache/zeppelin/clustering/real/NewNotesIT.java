@@ -38,7 +38,7 @@ public class NewNotesIT {
     StoragePlugin.install(plugins, SecondFolder.class);
     copy = FOLDER.newFolder("notes" + SecondFolder.SUFFIX).toPath();
     dir = FOLDER.newFolder().toPath();
-    Logins.writeShared(dir.resolve("shiro.ini"));
+    Logins.write(dir.resolve("shiro.ini"));
     cluster =
         Launcher.with(Unusual.NO_WARMING)
             .up(

@@ -48,7 +48,7 @@ final class Office implements AutoCloseable {
 
   void open(String... settings) throws Exception {
     Path shiro = Files.createDirectories(dir).resolve("shiro.ini");
-    Logins.writeShared(shiro);
+    Logins.write(shiro);
     List<String> options = new ArrayList<>(List.of("--fresh", "--shiro", shiro.toString()));
     for (String setting : settings) {
       options.addAll(List.of("--set", setting));

@@ -73,20 +73,18 @@ public class PageTrialIT {
       run(SCRIPTS, List.of("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund"));
     }
     Path dir = folder.getRoot().toPath();
-    Path shared = dir.resolve("cluster.ini");
-    Path single = dir.resolve("plain.ini");
-    Logins.writeShared(shared);
-    Logins.write(single);
+    Path shiro = dir.resolve("shiro.ini");
+    Logins.write(shiro);
     try (RealCluster cluster =
             Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-                .up(dir.resolve("cluster"), SERVERS, "--shiro", shared.toString());
+                .up(dir.resolve("cluster"), SERVERS, "--shiro", shiro.toString());
         RealCluster plain =
             Launcher.USUAL.up(
                 dir.resolve("plain"),
                 1,
                 "--plain",
                 "--shiro",
-                single.toString(),
+                shiro.toString(),
                 "--set",
                 WITHOUT_GIT)) {
       RealCluster ann = cluster.as(SERVERS, "ann", "spring");

@@ -107,7 +107,7 @@ final class ProgramScript {
 
   private RealCluster start(int webhookPort) throws Exception {
     Path shiro = dir.resolve("shiro.ini");
-    Logins.writeShared(shiro);
+    Logins.writeWithStore(shiro);
     Files.writeString(shiro, Files.readString(shiro).replace("[urls]", "[urls]\n/metrics = anon"));
     // A paragraph sees no new file beside a secret.
     Path keys = Files.createTempDirectory(dir, "keys");

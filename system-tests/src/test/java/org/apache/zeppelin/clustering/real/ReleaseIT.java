@@ -69,7 +69,7 @@ public class ReleaseIT {
   public static void up(String release) throws Exception {
     dir = FOLDER.newFolder().toPath();
     Path shiro = FOLDER.newFile().toPath();
-    Logins.writeShared(shiro);
+    Logins.write(shiro);
     useUrlsOfTheExample(shiro);
     cluster =
         Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
@@ -128,7 +128,7 @@ public class ReleaseIT {
     assertTrue(said, said.contains("has all members") && said.contains("No problem found"));
     String arguments = Files.readString(Path.of("/proc/" + cluster.pid(1) + "/cmdline"));
     assertEquals(arguments, !builtIn, arguments.contains("-javaagent"));
-    for (String file : List.of("conf/shiro-cluster.ini", "zeppelin-cluster/bin/make-certs.sh")) {
+    for (String file : List.of("conf/shiro-ldap.ini", "zeppelin-cluster/bin/make-certs.sh")) {
       assertEquals(file, builtIn, Files.exists(Path.of(release, file)));
     }
   }

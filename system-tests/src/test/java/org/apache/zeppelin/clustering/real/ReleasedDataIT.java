@@ -200,7 +200,7 @@ public class ReleasedDataIT {
 
   private List<String> options(Path dir) throws IOException {
     Path shiro = dir.resolve("shiro.ini");
-    Logins.writeShared(shiro);
+    Logins.writeWithStore(shiro);
     return new ArrayList<>(
         List.of(
             "--shiro",

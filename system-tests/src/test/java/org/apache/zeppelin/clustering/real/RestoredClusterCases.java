@@ -164,7 +164,7 @@ public class RestoredClusterCases {
 
   private RealCluster start(List<String> settings) throws Exception {
     Path shiro = folder.newFile().toPath();
-    Logins.writeShared(shiro);
+    Logins.write(shiro);
     List<String> options = new ArrayList<>(List.of("--shiro", shiro.toString()));
     settings.forEach(setting -> options.addAll(List.of("--set", setting)));
     String java = RealCluster.FAST_START + " " + SHARED.host().trust();

@@ -44,7 +44,7 @@ final class ReturningFiles {
     this.backup = ClosedFolder.at(top.resolve("backup"));
     // Only the owner can read a temporary file.
     this.login = Files.writeString(Files.createTempFile(top, "login", ""), "ann:spring");
-    Logins.writeShared(top.resolve("shiro.ini"));
+    Logins.write(top.resolve("shiro.ini"));
     this.options =
         storage.options(
             "--shiro",

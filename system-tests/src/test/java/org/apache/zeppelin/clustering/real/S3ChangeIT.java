@@ -37,7 +37,7 @@ public class S3ChangeIT {
   public static void start() throws Exception {
     s3 = RemoteStorage.s3(FOLDER.newFolder().toPath());
     dir = FOLDER.newFolder().toPath();
-    Logins.writeShared(dir.resolve("shiro.ini"));
+    Logins.writeWithStore(dir.resolve("shiro.ini"));
     // Only the owner can read a temporary file.
     login = Files.writeString(Files.createTempFile(dir, "login", ""), "ann:spring");
     List<String> released = Released.sharingOn(SERVERS);

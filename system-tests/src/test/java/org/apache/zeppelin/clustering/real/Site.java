@@ -46,7 +46,7 @@ final class Site implements Closeable {
   /** Has no machine yet. */
   Site(Path top) throws IOException, InterruptedException {
     this.top = top;
-    Logins.writeShared(top.resolve("shiro.ini"));
+    Logins.writeWithStore(top.resolve("shiro.ini"));
     String shiro = Files.readString(top.resolve("shiro.ini"));
     Files.writeString(
         top.resolve("shiro.ini"), shiro.replace("[users]\n", "[users]\neva = summer, guest\n"));

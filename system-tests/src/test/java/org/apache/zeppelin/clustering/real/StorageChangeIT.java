@@ -37,7 +37,7 @@ public class StorageChangeIT {
   public void theChangeWaitsForADamagedFileAndKeepsAllThatIsKnown() throws Exception {
     Path dir = folder.newFolder().toPath();
     Path shiro = dir.resolve("shiro.ini");
-    Logins.writeShared(shiro);
+    Logins.writeWithStore(shiro);
     Path notes = dir.resolve("files");
     List<String> site =
         List.of(

@@ -58,12 +58,10 @@ final class Team {
             "--set",
             "zeppelin.websocket.max.text.message.size=" + HUNDRED_MEGABYTES));
     String name = "cluster";
+    Logins.write(logins);
     if (servers == 1) {
-      Logins.write(logins);
       options.add("--plain");
       name = "plain";
-    } else {
-      Logins.writeShared(logins);
     }
     Map<String, String> environment =
         Map.of(

@@ -34,7 +34,7 @@ final class TwoBrowsers extends SharedServers {
   @Override
   String[] options(TemporaryFolder files) throws IOException {
     Path shiro = files.newFile().toPath();
-    Logins.writeShared(shiro);
+    Logins.write(shiro);
     return settingsAnd("--shiro", shiro.toString());
   }
 

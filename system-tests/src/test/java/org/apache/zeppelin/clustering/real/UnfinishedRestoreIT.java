@@ -27,7 +27,7 @@ public class UnfinishedRestoreIT {
   public void nobodyReadsThemUntilTheyAreBackAndUnlocked() throws Exception {
     Path dir = folder.newFolder().toPath();
     Path shiro = folder.newFile().toPath();
-    Logins.writeShared(shiro);
+    Logins.writeWithStore(shiro);
     String released = Released.jar("978d03066");
     String owner = "zeppelin.notebook.default.owner.username=admin";
     try (RealCluster cluster =

@@ -104,19 +104,19 @@ public class UninstallIT extends InstallScripts {
   public void uninstallingDisablesOnlyItsOwnLinesInShiroIni() throws Exception {
     Path shiro = top.resolve("shiro.ini");
     Files.createSymbolicLink(home.resolve("conf/shiro.ini"), shiro);
-    for (String example : List.of("shiro-cluster.ini", "shiro-ldap.ini", "shiro-oidc.ini")) {
-      String text = Files.readString(Balancer.conf(example)).replace("$sessionDAO", "$store");
-      text = text.replace("\nsessionDAO =", "\nstore =") + "other = $storeOfRealm\n";
-      Files.writeString(shiro, text);
-      Files.setPosixFilePermissions(shiro, PosixFilePermissions.fromString("rw-------"));
-      install(module("1.0"));
-      assertTrue(uninstall().contains(shiro.toString()));
-      assertEquals(
-          text.replaceAll("(?m)^(store|sessionManager\\.sessionDAO) =", "#$0"),
-          Files.readString(shiro));
-      assertEquals(
-          "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(shiro)));
-    }
+    String text =
+        Logins.MAIN
+            + Logins.STORE.replace("$sessionDAO", "$store").replaceFirst("^sessionDAO", "store")
+            + "other = $storeOfRealm\n"
+            + Files.readString(Balancer.conf("shiro-oidc.ini"));
+    Files.writeString(shiro, text);
+    Files.setPosixFilePermissions(shiro, PosixFilePermissions.fromString("rw-------"));
+    install(module("1.0"));
+    assertTrue(uninstall().contains(shiro.toString()));
+    assertEquals(
+        text.replaceAll("(?m)^(store|sessionManager\\.sessionDAO) =", "#$0"),
+        Files.readString(shiro));
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(shiro)));
   }
 
   @Test

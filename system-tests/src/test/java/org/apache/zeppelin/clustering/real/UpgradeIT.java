@@ -141,7 +141,7 @@ public class UpgradeIT {
 
   private String[] options(String... settings) throws Exception {
     Path shiro = folder.newFile("shiro.ini").toPath();
-    Logins.writeShared(shiro);
+    Logins.writeWithStore(shiro);
     List<String> options = new ArrayList<>(List.of("--shiro", shiro.toString()));
     options.addAll(Released.lastOn(SERVERS));
     List<String> all = new ArrayList<>(List.of("zeppelin.cluster.notes.storage=auto"));

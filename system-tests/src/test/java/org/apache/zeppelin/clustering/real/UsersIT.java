@@ -61,7 +61,7 @@ public class UsersIT {
               shiro,
               "[users]\nann = pw, admin\nbob = pw, guest\ncat = pw\nCat.New@corp = pw\ndan = pw\n"
                   + "eve = pw\nlee = pw\nLEE = pw\nmax = pw, admin, guest\nned = pw\n"
-                  + Files.readString(Balancer.conf("shiro-cluster.ini"))
+                  + Logins.MAIN
                   + "odd = "
                   + OddAccounts.class.getName()
                   + "\nodd.realm = $iniRealm\n"

@@ -65,9 +65,7 @@ public final class WarmBench extends Bench {
     Path shiro =
         Files.writeString(
             dir.resolve("shiro.ini"),
-            users
-                + Files.readString(Balancer.conf("shiro-cluster.ini"))
-                + "[roles]\nadmin = *\n[urls]\n/api/version = anon\n/** = authc\n");
+            users + Logins.MAIN + "[roles]\nadmin = *\n[urls]\n/api/version = anon\n/** = authc\n");
     ExecutorService threads = Executors.newFixedThreadPool(CROWD);
     try (RealCluster started =
         Launcher.USUAL.up(

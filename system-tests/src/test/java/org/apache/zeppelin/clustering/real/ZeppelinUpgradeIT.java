@@ -47,7 +47,7 @@ public class ZeppelinUpgradeIT {
     assumeFalse("needs -D" + property + "=FROM,TO", releases.length < 2);
     next = releases[1];
     Path shiro = folder.newFile().toPath();
-    Logins.writeShared(shiro);
+    Logins.write(shiro);
     cluster =
         Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
             .up(

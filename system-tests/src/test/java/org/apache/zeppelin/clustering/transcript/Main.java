@@ -100,12 +100,12 @@ public final class Main {
               : rehearsal.cluster(name, plain, Audience.ALL.size(), options.settings));
     }
     if (options.only.isEmpty() || options.only.contains(LoginScenario.NAME)) {
-      plain.addAll(login.plain("login-plain", null, List.of(), login.login(false)));
+      plain.addAll(login.plain("login-plain", null, List.of(), login.login()));
       other.addAll(
           options.self
-              ? login.plain("login-again", null, options.settings, login.login(false))
+              ? login.plain("login-again", null, options.settings, login.login())
               : login.cluster(
-                  "login-cluster", null, Audience.ALL.size(), options.settings, login.login(true)));
+                  "login-cluster", null, Audience.ALL.size(), options.settings, login.login()));
     }
     List<Difference> differences = Comparison.of(plain, other);
     if (!options.self) {

@@ -35,18 +35,10 @@ final class Rehearsal implements AutoCloseable {
     return play(name, Stage.cluster(folder(name), servers, settings, options), reference);
   }
 
-  /**
-   * Writes a shiro.ini for {@link LoginScenario} and returns the options for it.
-   *
-   * @param shared whether a login is valid on all servers
-   */
-  String[] login(boolean shared) throws IOException {
-    Path shiro = folder("shiro").resolve(shared ? "cluster.ini" : "plain.ini");
-    if (shared) {
-      Logins.writeShared(shiro);
-    } else {
-      Logins.write(shiro);
-    }
+  /** Writes a shiro.ini for {@link LoginScenario} and returns the options for it. */
+  String[] login() throws IOException {
+    Path shiro = folder("shiro").resolve("shiro.ini");
+    Logins.write(shiro);
     return new String[] {"--shiro", shiro.toString()};
   }
 

@@ -69,12 +69,11 @@ final class Sequences implements AutoCloseable {
     Path folder = Files.createDirectories(dir.resolve(name));
     Path shiro = dir.resolve(name + ".ini");
     String[] options = {"--machines", "--shiro", shiro.toString()};
+    Logins.write(shiro);
     Site site;
     if (plain) {
-      Logins.write(shiro);
       site = new Site(Stage.plain(folder, settings, options));
     } else {
-      Logins.writeShared(shiro);
       site = new Site(Stage.cluster(folder, Sequence.SERVERS, settings, options));
     }
     sites.add(site);

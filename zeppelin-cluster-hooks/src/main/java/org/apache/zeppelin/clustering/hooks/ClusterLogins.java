@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.shiro.mgt.SecurityManager;
-import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.zeppelin.ticket.TicketContainer;
 
 /** Calls from the hooks about logged-in users, their roles and tickets. Any thread may call. */
@@ -17,12 +16,6 @@ public interface ClusterLogins {
 
   /** Called while a web application of Zeppelin starts, before its first request. */
   void shiroStarts(SecurityManager security);
-
-  /** Called before Shiro's filters check a request without an API token. May end its login. */
-  void requestBegins();
-
-  /** Returns the store of Shiro sessions, which all servers share. */
-  SessionDAO sessions();
 
   /**
    * Returns the ticket with which Zeppelin compares the ticket in the user's current message.

@@ -22,6 +22,7 @@ import javax.ws.rs.core.Response.Status;
 import org.apache.shiro.subject.support.SubjectThreadState;
 import org.apache.shiro.util.ThreadContext;
 import org.apache.shiro.web.env.WebEnvironment;
+import org.apache.shiro.web.filter.AccessControlFilter;
 import org.apache.shiro.web.filter.mgt.FilterChainManager;
 import org.apache.shiro.web.filter.mgt.PathMatchingFilterChainResolver;
 import org.apache.shiro.web.servlet.AbstractFilter;
@@ -90,6 +91,12 @@ final class TokenFilter extends AbstractFilter {
   }
 
   private static Filter adapted(Filter filter, OidcClients clients) {
+    // Zeppelin has no page at Shiro's default, so the filter would refuse the login itself.
+    if (filter instanceof AccessControlFilter
+        && AccessControlFilter.DEFAULT_LOGIN_URL.equals(
+            ((AccessControlFilter) filter).getLoginUrl())) {
+      ((AccessControlFilter) filter).setLoginUrl("/api/login");
+    }
     String type = filter.getClass().getName();
     if (PAC4J_LOGINS.contains(type)) {
       clients.prepare(filter);
@@ -141,7 +148,6 @@ final class TokenFilter extends AbstractFilter {
     Matcher header = HEADER.matcher(String.valueOf(http.getHeader("Authorization")));
     String token = header.matches() ? header.group(1) : http.getHeader(TokenUser.HEADER);
     if (token == null || token.isBlank()) {
-      logins.requestBegins();
       chain.doFilter(request, response);
       return;
     }

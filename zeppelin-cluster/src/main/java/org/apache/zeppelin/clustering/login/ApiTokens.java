@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -49,7 +48,6 @@ public final class ApiTokens {
   private final UserLogins users;
   private final Config settings;
   private final LongSupplier wallClockMillis;
-  private final BooleanSupplier sessionsAreShared;
   private final SecureRandom random = new SecureRandom();
 
   /** The present state forbids a new token. The message is for the user. */
@@ -77,14 +75,12 @@ public final class ApiTokens {
       LoginEntries<LoginEntry> logins,
       UserLogins users,
       Config settings,
-      LongSupplier wallClockMillis,
-      BooleanSupplier sessionsAreShared) {
+      LongSupplier wallClockMillis) {
     this.entries = entries;
     this.logins = logins;
     this.users = users;
     this.settings = settings;
     this.wallClockMillis = wallClockMillis;
-    this.sessionsAreShared = sessionsAreShared;
   }
 
   /** True if a token has authenticated the request of the calling thread. */
@@ -104,7 +100,6 @@ public final class ApiTokens {
     try {
       Optional<String> loginKey =
           Optional.ofNullable(subject.getSession(false))
-              .filter(session -> sessionsAreShared.getAsBoolean())
               .map(Session::getId)
               .map(id -> Tickets.keyOfSession(id.toString()));
       return create(subject.getPrincipals(), loginKey, name, days);

@@ -37,7 +37,6 @@ public final class SharedLogins {
   private final ApiTokens tokens;
   private final LoginMoves moves;
   private final LongSupplier wallClockMillis;
-  private volatile boolean shiroAsks;
 
   /**
    * @param retryingWriter commits logouts, and retries until there is a majority
@@ -78,13 +77,7 @@ public final class SharedLogins {
         new SharedSessions(
             entries, users, settings, wallClockMillis, nanoTicker, readsStatus, isCallback);
     this.tickets = new Tickets(entries, users, settings, wallClockMillis);
-    this.tokens =
-        new ApiTokens(tokenEntries, entries, users, settings, wallClockMillis, () -> shiroAsks);
-  }
-
-  /** False if shiro.ini lets Shiro keep the sessions itself. */
-  public boolean hasSessions() {
-    return shiroAsks;
+    this.tokens = new ApiTokens(tokenEntries, entries, users, settings, wallClockMillis);
   }
 
   public ApiTokens tokens() {
@@ -96,7 +89,6 @@ public final class SharedLogins {
    * answers with status 503.
    */
   public SessionDAO sessions() {
-    shiroAsks = true;
     return sessions;
   }
 
@@ -129,32 +121,29 @@ public final class SharedLogins {
   public String obtainTicket(String user, Collection<String> roles, Optional<Session> session) {
     Optional<Serializable> id = session.map(Session::getId);
     try {
-      if (shiroAsks && id.isPresent()) {
+      if (id.isPresent()) {
         // The session already has an entry. If it has just ended, the ticket is not accepted.
         sessions.own().keepRoles(id.get(), roles);
         return Tickets.of(id.get().toString());
       }
       return tickets.obtain(
-          user,
-          id.map(Serializable::toString),
-          SessionForm.ticketOnly(user, roles, session, wallClockMillis.getAsLong()));
+          user, SessionForm.ticketOnly(user, roles, session, wallClockMillis.getAsLong()));
     } catch (MetadataException e) {
       throw LoginUnavailableException.ofWrite(e);
     }
   }
 
   /**
-   * Ends the ticket of a user who logs out. Does nothing if {@link #sessions} has the session: its
-   * ticket ends with it.
+   * Ends the ticket of a user who logs out. Does nothing if there is a session: its ticket ends
+   * with it.
    *
    * @throws LoginUnavailableException if the logout is not committed yet. It is valid on this
    *     server, and is retried until there is a majority.
    */
   public void removeTicket(String user, Optional<Session> session) {
     // Shiro cannot end a session whose ticket has ended.
-    if (!shiroAsks || session.isEmpty()) {
-      LoginUnavailableException.rethrow(
-          () -> tickets.remove(user, session.map(Session::getId).map(Serializable::toString)));
+    if (session.isEmpty()) {
+      LoginUnavailableException.rethrow(() -> tickets.remove(user));
     }
   }
 

@@ -86,17 +86,11 @@ final class Tickets {
   }
 
   /**
-   * Returns the ticket of a login whose session is not shared. The ticket ends when it was not used
-   * for the timeout of the session.
-   *
-   * @param sessionId empty if there is no session. The user then has one such ticket per server.
+   * Returns the ticket of a login without a session. The user has one such ticket per server. It
+   * ends when it was not used for the timeout of the login.
    */
-  String obtain(String user, Optional<String> sessionId, LoginEntry login) {
-    String ticket =
-        sessionId
-            .map(Tickets::of)
-            .orElseGet(
-                () -> withoutSession.computeIfAbsent(user, u -> UUID.randomUUID().toString()));
+  String obtain(String user, LoginEntry login) {
+    String ticket = withoutSession.computeIfAbsent(user, u -> UUID.randomUUID().toString());
     String key = key(ticket);
     while (entries.latest(key).isEmpty()) {
       if (entries.compareAndSet(key, 0, login)) {
@@ -107,11 +101,10 @@ final class Tickets {
     return ticket;
   }
 
-  /** Ends the ticket of a user who has logged out of a session that is not shared. */
-  void remove(String user, Optional<String> sessionId) {
-    Optional<String> ticket =
-        sessionId.map(Tickets::of).or(() -> Optional.ofNullable(withoutSession.remove(user)));
-    ticket.ifPresent(text -> entries.remove(key(text), LoginEntry::isTicketOnly));
+  /** Ends the ticket of a user who has logged out without a session. */
+  void remove(String user) {
+    Optional.ofNullable(withoutSession.remove(user))
+        .ifPresent(ticket -> entries.remove(key(ticket), LoginEntry::isTicketOnly));
   }
 
   /**

@@ -2,8 +2,7 @@
 /**
  * Logins that count on all servers: Shiro's sessions and websocket tickets.
  *
- * <p>{@link SharedLogins} is the entry point. {@link ClusterSessionDAO} is the class that {@code
- * conf/shiro.ini} names.
+ * <p>{@link SharedLogins} is the entry point. {@link SessionTakeover} gives its store to Shiro.
  *
  * <p>The adapter to Zeppelin's tickets is {@code zeppelin.login.LoginGateway}.
  *

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.javax;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoMoreInteractions;
 import static org.mockito.Mockito.when;
@@ -59,7 +58,6 @@ public class TokenFilterTest {
       HttpServletRequest request = send(header);
       verify(chain).doFilter(request, response);
     }
-    verify(logins, times(3)).requestBegins();
     verifyNoMoreInteractions(logins, response);
   }
 

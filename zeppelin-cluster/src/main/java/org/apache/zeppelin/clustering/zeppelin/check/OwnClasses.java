@@ -9,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import net.bytebuddy.dynamic.ClassFileLocator;
@@ -21,9 +20,6 @@ final class OwnClasses {
   private static final String OWN = "org.apache.zeppelin.clustering.";
   private static final String SHADED = OWN + "shaded.";
   private static final String STARTER = OWN + "zeppelin.ZeppelinStarter";
-
-  /** Shiro creates it, because shiro.ini names it. */
-  private static final String SESSIONS = OWN + "login.ClusterSessionDAO";
 
   private OwnClasses() {}
 
@@ -39,7 +35,7 @@ final class OwnClasses {
    */
   static Map<String, References> reachedFrom(Set<String> entries) {
     Deque<String> open = new ArrayDeque<>(entries);
-    open.addAll(List.of(STARTER, SESSIONS));
+    open.add(STARTER);
     Set<String> seen = new HashSet<>(open);
     Releases.adapterClasses().forEach(adapter -> seen.add(adapter.type()));
     Map<String, References> found = new LinkedHashMap<>();

@@ -12,11 +12,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
-import org.apache.shiro.SecurityUtils;
 import org.apache.shiro.mgt.SecurityManager;
 import org.apache.shiro.session.InvalidSessionException;
 import org.apache.shiro.session.Session;
-import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.shiro.util.ThreadContext;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.health.Operations;
@@ -35,6 +33,7 @@ import org.apache.zeppelin.clustering.login.LockOuts;
 import org.apache.zeppelin.clustering.login.LockedOutUsers;
 import org.apache.zeppelin.clustering.login.LoginListener;
 import org.apache.zeppelin.clustering.login.RealmAccounts;
+import org.apache.zeppelin.clustering.login.SessionTakeover;
 import org.apache.zeppelin.clustering.login.SharedLogins;
 import org.apache.zeppelin.clustering.login.StatusRequest;
 import org.apache.zeppelin.clustering.login.UserRoles;
@@ -141,7 +140,6 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
   /** Starts to follow logins on other servers. Call it when this server has joined the cluster. */
   public void start() {
     metadata.watch(sockets).start();
-    metadata.watch(lockOuts).start();
     DaemonThreads.repeat(sweeping, this::sweep, 0, SWEEP_SECONDS, TimeUnit.SECONDS);
   }
 
@@ -165,6 +163,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
 
   @Override
   public void shiroStarts(SecurityManager security) {
+    SessionTakeover.apply(security, logins.sessions());
     WatchedRealm.watchAll(security, operations);
     currentRoles.adapt(security);
     cookies.findIn(security);
@@ -179,18 +178,6 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
             currentRoles.loggedIn(principals);
           }
         });
-  }
-
-  @Override
-  public void requestBegins() {
-    if (!logins.hasSessions()) {
-      lockOuts.endIfOlder(SecurityUtils.getSubject());
-    }
-  }
-
-  @Override
-  public SessionDAO sessions() {
-    return logins.sessions();
   }
 
   /**
