@@ -15,6 +15,8 @@ final class Balancer implements AutoCloseable {
 
   static final String ANSWERED_BY = "X-Answered-By";
 
+  static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
+
   private final LocalProgram program;
 
   private Balancer(LocalProgram program) {
@@ -62,6 +64,10 @@ final class Balancer implements AutoCloseable {
             .replace(
                 "  balance roundrobin\n",
                 "  balance roundrobin\n  http-response set-header " + ANSWERED_BY + " %s\n");
+    if (!IS_ROOT) {
+      // Only root can change its user.
+      text = text.replaceAll("(?m)^  (user|group) .*\n", "");
+    }
     Files.writeString(dir.resolve("haproxy.cfg"), change.apply(text));
     return new Balancer(LocalProgram.start(dir, port, program, "-db", "-f", "haproxy.cfg"));
   }
@@ -86,6 +92,10 @@ final class Balancer implements AutoCloseable {
       }
     }
     return text;
+  }
+
+  long pid() {
+    return program.pid();
   }
 
   String url() {
