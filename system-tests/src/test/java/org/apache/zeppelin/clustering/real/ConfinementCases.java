@@ -270,6 +270,20 @@ public class ConfinementCases {
   }
 
   @Test
+  public void healthNamesAMachineWithoutAMechanismBeforeAParagraphRuns() throws Exception {
+    asRoot(2, "mount --bind /bin/false /usr/bin/perl");
+    try {
+      ann.script("kill", "2");
+      ann.script("start", "2");
+      ann.awaitHealth(1, REFUSAL);
+      assertHas(ann.findings(1), "task confinement", "bubblewrap");
+    } finally {
+      asRoot(2, "umount /usr/bin/perl");
+    }
+    ann.await("the end of the finding", () -> ann.findings(1), health -> !health.contains(REFUSAL));
+  }
+
+  @Test
   public void aProcessKeepsItsVariablesThroughACrashOfItsServer() throws Exception {
     for (int machine : MACHINES) {
       bob.run(3, "%on" + machine + " set x 41").success();
