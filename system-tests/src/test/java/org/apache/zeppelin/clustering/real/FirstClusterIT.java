@@ -25,6 +25,8 @@ import org.junit.rules.TemporaryFolder;
 public class FirstClusterIT {
 
   private static final String INIT = "zeppelin-cluster init /opt/zeppelin --url http://proxy";
+  private static final String TOKEN = "token.*:\n +(\\S+)";
+  private static final String AS_ROOT = "(install|find|usermod) .*";
   private static final String DAEMON = "/opt/zeppelin/bin/zeppelin-daemon.sh";
   private static final String PID = "cat /opt/zeppelin/run/zeppelin-zeppelin-$HOSTNAME.pid";
 
@@ -116,7 +118,7 @@ public class FirstClusterIT {
 
   @Test
   public void thePageLeadsFromAServerWithNotesUsersAndFiles() throws Exception {
-    site.run("host1#", "install -d -o zeppelin /data; echo 1010 >/data/total");
+    site.run("host1#", "install -d -o zeppelin /data; echo 1000 >/data/total; echo 10 >/home/zeppelin/more");
     Logins.write(site.shared("shiro.ini"));
     site.run(
         "host1$",
@@ -127,25 +129,26 @@ public class FirstClusterIT {
     RealCluster plain = site.at("host1", 8080);
     plain.awaitText("the plain server", () -> plain.raw(1, "/version"), "version");
     RealCluster owner = plain.as(1, "bob", "autumn");
-    String sales = owner.note(1, "Sales", "%sample sh cat /data/total");
+    String sales = owner.note(1, "Sales", "%sample sh cat /data/total more | tr -d '\\n'");
     String paragraph = owner.paragraphIds(1, sales).get(0);
     String total = owner.run(1, sales, paragraph).success();
-    assertHas(total, "1010");
+    assertHas(total, "100010");
 
     type("unpack-the-module");
     String question = refused("host1#", INIT);
-    assertHas(owner.raw(1, "/notebook/" + sales), "1010");
-    String answer =
-        question
-            .lines()
-            .map(String::strip)
-            .filter(line -> line.startsWith("--set "))
-            .collect(Collectors.joining(" "));
-    assertHas(answer, "folders=/data");
-    site.onEach(
-        List.of("host2", "host3"), host -> site.run(host + "#", "install -d -o zeppelin /data"));
-    for (Manual.Command command : commands("form-the-cluster")) {
-      Turns.inTurn(() -> typeWithInput(command, answer));
+    assertHas(owner.raw(1, "/notebook/" + sales), "100010");
+    String answer = " " + lines(question, "--set .*", " ");
+    assertHas(answer, "home=/home/zeppelin", "folders=/data");
+    site.run("host1$", DAEMON + " stop >/dev/null 2>&1");
+    site.run("host1#", "set -e\n" + lines(question, AS_ROOT, "\n"));
+    List<Manual.Command> forming = commands("form-the-cluster");
+    token = found(TOKEN, typeWith(forming.get(0), answer));
+    // The other machines have neither the folder nor another home for the account.
+    String remedy = refused("host2#", forming.get(1).text + " <<<" + token);
+    for (Manual.Command join : forming.subList(1, forming.size())) {
+      site.run(
+          join.machine + "#", "set -e; install -d -o zeppelin /data\n" + lines(remedy, AS_ROOT, "\n"));
+      typeWith(join, " <<<" + token);
     }
 
     List<Manual.Command> balancer = commands("start-the-load-balancer");
@@ -160,7 +163,7 @@ public class FirstClusterIT {
 
     List<Manual.Command> crash = commands("kill-a-server");
     site.type(crash.get(0));
-    bob.awaitText("a run", () -> bob.run(1, sales, paragraph).text, "1010");
+    bob.awaitText("a run", () -> bob.run(1, sales, paragraph).text, "100010");
     site.at("host2", 8080).awaitOnline(1);
     Manual.Command status = crash.get(1);
     Await.until("good health", () -> status.shows(site.run("host3$", status.text + " || true")));
@@ -169,15 +172,15 @@ public class FirstClusterIT {
         site.run("host3#", "find /opt/zeppelin/conf /opt/zeppelin/cluster -user root"), "/");
   }
 
-  private void typeWithInput(Manual.Command command, String answer) throws InterruptedException {
-    try {
-      String input = token == null ? " " + answer : " <<<" + token;
-      String printed =
-          site.type(command.with(text -> text.equals(command.text) ? text + input : text));
-      token = token == null ? found("token.*:\n +(\\S+)", printed) : token;
-    } catch (Exception e) {
-      throw new AssertionError(e);
-    }
+  private String typeWith(Manual.Command command, String input) throws Exception {
+    return site.type(command.with(text -> text.equals(command.text) ? text + input : text));
+  }
+
+  private static String lines(String text, String form, String between) {
+    return text.lines()
+        .map(String::strip)
+        .filter(line -> line.matches(form))
+        .collect(Collectors.joining(between));
   }
 
   @Test
@@ -190,7 +193,7 @@ public class FirstClusterIT {
     String printed = site.run("host1$", INIT);
     System.out.print(printed);
     String password = found("password: (\\S+)", printed);
-    token = found("token.*:\n +(\\S+)", printed);
+    token = found(TOKEN, printed);
     assertLacks(site.run("host1$", "cat /opt/zeppelin/conf/shiro.ini"), password);
     RealCluster first = site.at("host1", 8080);
     assertLacks(first.call(1, "GET", "/notebook", null).body(), "\"OK\"");

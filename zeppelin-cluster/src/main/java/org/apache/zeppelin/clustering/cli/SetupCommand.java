@@ -39,7 +39,7 @@ abstract class SetupCommand extends Subcommand {
   private static final int RUNS = 100;
 
   /** Names the only {@link Step} of a command that root has started for Zeppelin's user. */
-  private static final String STEP = "ZEPPELIN_CLUSTER_STEP";
+  private static final String STEP = "ZEPPELIN_SETUP_STEP";
 
   private enum Step {
     /** No program may have the web port. */

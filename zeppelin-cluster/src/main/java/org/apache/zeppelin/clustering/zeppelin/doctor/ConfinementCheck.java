@@ -69,8 +69,8 @@ final class ConfinementCheck {
       findings.note("Interpreter processes are confined with " + launches.check());
       folders(keys, findings);
     } catch (ParagraphFolders.RefusedFolder e) {
-      boolean proposes = !undecided && proposal.helpsWith(e.folder());
-      findings.problem(e.getMessage() + ".", proposes ? proposal() : List.of());
+      findings.problem(
+          e.getMessage() + ".", undecided ? List.of() : proposal.remedy(e.folder(), account.name()));
     } catch (IOException e) {
       findings.problem(e.getMessage() + ".");
     }

@@ -81,7 +81,7 @@ public final class SetupRelay {
         "id", member ? ClusterSettings.read(zeppelin).self() : "",
         "secret", settings.get(Settings.SECRET_FILE).map(Path::toString).orElse(""),
         "port", zeppelin.useSsl() ? zeppelin.getServerSslPort() : zeppelin.getServerPort(),
-        "origins", zeppelin.getAllowedOrigins(),
+        "origins", zeppelin.getAllowedOrigins().toArray(new String[0]),
         "eventPorts", new ComparedSettings(zeppelin).eventPorts(),
         "processPorts", zeppelin.getInterpreterPortRange(),
         "open", !Files.isRegularFile(shiro) || admitsEverybody(shiro),

@@ -62,10 +62,23 @@ public final class FolderProposal {
     this.files = files;
   }
 
-  /** Whether a refused folder could be opened after a move of the server's account. */
-  public boolean helpsWith(Path refused) {
+  /**
+   * Returns the steps that move the server's account out of a refused folder; none if it is not the
+   * cause.
+   */
+  public List<String> remedy(Path refused, String user) {
     Path real = RealPath.of(refused).path();
-    return unmovedAccount().filter(home -> RealPath.of(home).path().startsWith(real)).isPresent();
+    return unmovedAccount()
+        .filter(home -> RealPath.of(home).path().startsWith(real))
+        .map(home -> move(home, user))
+        .orElse(List.of());
+  }
+
+  private List<String> move(Path old, String user) {
+    List<String> lines = new ArrayList<>(moveOfAccount(old, user));
+    List.of("PATH", "LD_LIBRARY_PATH").forEach(name -> searchPath(name, lines));
+    lines.replaceAll(Words::printable);
+    return lines;
   }
 
   private Optional<Path> unmovedAccount() {
@@ -109,9 +122,7 @@ public final class FolderProposal {
     stranded.removeIf(path -> folders.stream().anyMatch(path::startsWith));
 
     List<String> lines = new ArrayList<>();
-    home.ifPresent(old -> lines.addAll(moveOfAccount(old, user)));
-    home.ifPresent(
-        any -> List.of("PATH", "LD_LIBRARY_PATH").forEach(name -> searchPath(name, lines)));
+    home.ifPresent(old -> lines.addAll(move(old, user)));
     List<Path> opened = new ArrayList<>(folders);
     home.ifPresent(opened::add);
     for (Path backup : Exposures.backupsIn(opened)) {

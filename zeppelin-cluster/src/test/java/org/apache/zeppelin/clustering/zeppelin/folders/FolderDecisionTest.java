@@ -88,9 +88,11 @@ public class FolderDecisionTest {
   @Test
   public void theAccountIsMovedOnceAndOnlyIfItIsInTheWay() throws IOException {
     FolderProposal unmoved = new FolderProposal(site.settings, site.files());
-    assertTrue(unmoved.helpsWith(site.top.resolve("account")));
-    assertTrue(unmoved.helpsWith(site.top));
-    assertFalse(unmoved.helpsWith(site.top.resolve("zeppelin")));
+    for (Path refused : List.of(site.top.resolve("account"), site.top)) {
+      String remedy = String.join("\n", unmoved.remedy(refused, "zeppelin"));
+      assertTrue(remedy, remedy.contains("usermod") && !remedy.contains("--set"));
+    }
+    assertEquals(List.of(), unmoved.remedy(site.top.resolve("zeppelin"), "zeppelin"));
 
     Path account = Path.of("/var/lib/zeppelin-account");
     Path conf = site.top.resolve("zeppelin/conf");
@@ -99,7 +101,7 @@ public class FolderDecisionTest {
         new FolderProposal(
             site.settings,
             new ServerFiles(site.zeppelin, site.settings, conf, List.of(account), List.of()));
-    assertFalse(moved.helpsWith(account));
+    assertEquals(List.of(), moved.remedy(account, "zeppelin"));
     String text = String.join("\n", moved.lines("zeppelin"));
     assertFalse(text, text.contains("usermod"));
     assertTrue(text, text.contains("interpreter.home=THE_FORMER_HOME_OF_zeppelin\n"));
