@@ -24,6 +24,7 @@ final class ClosedFolder {
     Path cache = Path.of(System.getProperty("user.home"), ".cache/zeppelin-cluster");
     Path folder = Files.createTempDirectory(Files.createDirectories(cache), "closed");
     Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(folder)));
+    Files.createDirectories(link.getParent());
     return Files.createSymbolicLink(link, folder);
   }
 

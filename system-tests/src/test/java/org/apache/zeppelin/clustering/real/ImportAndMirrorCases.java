@@ -136,10 +136,16 @@ public class ImportAndMirrorCases {
         texts.add(
             far.ask("NOTE_REVISION", Map.of("noteId", plan, "revisionId", id), "NOTE_REVISION"));
       }
-      assertEquals(2, texts.size());
+      assertEquals(1, texts.size());
       assertHas(texts.get(0), "pelican");
-      assertHas(texts.get(1), "echo former");
-      assertHas(bob.get(1, "/cluster/history/" + plan), "Before ann imported a file");
+      JsonObject version =
+          RealCluster.objects(
+                  bob.get(1, "/cluster/history/" + plan).getAsJsonObject().get("versions"))
+              .get(0);
+      assertHas(version, "Before ann imported a file");
+      Map<String, String> former =
+          Map.of("noteId", plan, "revisionId", version.get("id").getAsString());
+      assertHas(far.ask("NOTE_REVISION", former, "NOTE_REVISION"), "echo former");
     }
     // On the owner itself, and the note can be edited afterwards.
     assertHas(send(ann, 2, "/plan", note(other, "%sample echo again")).body(), "updated");
