@@ -21,6 +21,7 @@ source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 # shellcheck source=dev/poms.sh
 source "$root/dev/poms.sh"
 
+server_script=zeppelin-cluster-server.sh
 source=''
 reverse=false
 work=''
@@ -32,8 +33,8 @@ files=()
 read_patch() {
   local file
   while IFS= read -r file; do
-    # The sources in Maven Central lack this module, which only one of the patches needs.
-    [[ $file != zeppelin-distribution/* || -d $source/zeppelin-distribution ||
+    # The sources in Maven Central lack bin and this module, which only one of the patches needs.
+    [[ $file != zeppelin-distribution/* && $file != bin/* || -d $source/zeppelin-distribution ||
       $1 == */zeppelin-distribution.patch ]] || continue
     files+=("$file")
   done < <(sed -n 's:^+++ b/::p' "$1")
@@ -47,7 +48,8 @@ check_state() {
     [[ -f $file && ! -L $file ]] ||
       fail "there is no file $file: name the root folder of a complete Zeppelin source"
     patched=false
-    ! grep -qF -e org.apache.zeppelin.clustering -e '{cluster.archive}' "$file" || patched=true
+    ! grep -qF -e org.apache.zeppelin.clustering -e '{cluster.archive}' -e "$server_script" "$file" ||
+      patched=true
     [[ $patched == "$reverse" ]] || done+=("$file")
   done
   ((${#done[@]})) || return 0
@@ -75,6 +77,10 @@ change() {
     --whitespace=nowarn "${files[@]/#/--include=}" ${direction[@]+"${direction[@]}"} "$patch") ||
     fail "$patch does not fit the files above, and nothing was changed: see 'If the patch does" \
       "not fit' in patches/README.md"
+  file=$work/new/bin/common.sh
+  $reverse || [[ ! -f $file || $(grep -B 2 -F "$server_script" "$file") == *zeppelin-env.sh* ]] ||
+    fail "$patch does not fit bin/common.sh, and nothing was changed: see 'If the patch does not" \
+      "fit' in patches/README.md"
   for file in "${files[@]}"; do
     chmod --reference="$source/$file" "$work/new/$file"
   done

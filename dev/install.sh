@@ -33,6 +33,7 @@ USAGE
 # shellcheck source=dev/installation.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/installation.sh"
 
+server_script=$(dirname -- "${BASH_SOURCE[0]}")/zeppelin-cluster-server.sh
 jar=''
 conf_option=''
 conf_variable=${ZEPPELIN_CONF_DIR:-}
@@ -364,59 +365,33 @@ settings() {
 
 # Uses JAVA_OPTS, because a later line of the user may replace ZEPPELIN_JAVA_OPTS.
 write_ours() {
-  cat <<OURS
+  cat <<'OURS'
 # Written by install.sh of zeppelin-cluster and read by zeppelin-env.sh. To change a setting, run
 # install.sh again with --set or --unset. It overwrites this file.
 
-# These settings are for the server only. Up to Zeppelin 0.11, an interpreter process would start
-# the old cluster mode if it had zeppelin.cluster.addr. Scripts of the server read this file through
-# bin/common.sh. interpreter.sh does so too; the shell of an impersonated process does not.
-zeppelin_cluster_agent=" -javaagent:\${ZEPPELIN_HOME:-}/lib/zeppelin-cluster-$version.jar"
 # Java reads this file itself, so that its content does not appear on the command line.
-zeppelin_cluster_options=\$(cd -- "\${BASH_SOURCE[0]%/*}" && pwd)/zeppelin-cluster.options
-zeppelin_cluster_closed=' -XX:+DisableAttachMechanism -XX:+PerfDisableSharedMem -XX:-CreateCoredumpOnCrash'
-zeppelin_cluster_closed+=" -XX:ErrorFile=\${ZEPPELIN_LOG_DIR:-}/hs_err_pid%p.log"
-# A confined process has other directories, whatever the lines before this file have set.
-if [[ -n \${ZEPPELIN_CLUSTER_PROCESS_LOGS:-} ]]; then
-  ZEPPELIN_LOG_DIR=\$ZEPPELIN_CLUSTER_PROCESS_LOGS ZEPPELIN_PID_DIR=\$ZEPPELIN_CLUSTER_PROCESS_LOGS
-  ZEPPELIN_INTP_JAVA_OPTS=\${ZEPPELIN_INTP_JAVA_OPTS:-}\${ZEPPELIN_CLUSTER_PROCESS_OPTS:-}
-fi
-# Zeppelin searches its whole home for the web applications, also where paragraphs can write.
-case \${ZEPPELIN_WAR:-} in *\$'\n'* | */confined/* | */paragraphs/*)
-  ZEPPELIN_WAR=\$(find "\$ZEPPELIN_HOME/" -maxdepth 1 -name 'zeppelin-web-[0-9]*.war') ;;
-esac
-case \${ZEPPELIN_ANGULAR_WAR:-} in *\$'\n'* | */confined/* | */paragraphs/*)
-  ZEPPELIN_ANGULAR_WAR=\$(find "\$ZEPPELIN_HOME/" -maxdepth 1 -name 'zeppelin-web-angular*.war') ;;
-esac
-# An interpreter process inherits the environment of its server.
+zeppelin_cluster_options=$(cd -- "${BASH_SOURCE[0]%/*}" && pwd)/zeppelin-cluster.options
+
+OURS
+  sed '1,/^$/d' "$server_script"
+  cat <<OURS
+
+zeppelin_cluster_agent=" -javaagent:\${ZEPPELIN_HOME:-}/lib/zeppelin-cluster-$version.jar"
 if [[ -n \${JAVA_OPTS:-} ]]; then
   JAVA_OPTS=\${JAVA_OPTS//"\$zeppelin_cluster_agent"/}
   JAVA_OPTS=\${JAVA_OPTS//" @\$zeppelin_cluster_options"/}
-  JAVA_OPTS=\${JAVA_OPTS//"\$zeppelin_cluster_closed"/}
 fi
-zeppelin_cluster_script=\${BASH_SOURCE[\${#BASH_SOURCE[@]} - 1]##*/}
-if [[ " \${BASH_SOURCE[*]##*/} " == *' common.sh '* ]] &&
-  [[ \$zeppelin_cluster_script != *interpreter.sh && \$zeppelin_cluster_script != *-service.sh ]] &&
-  [[ \$zeppelin_cluster_script != upgrade-note.sh ]]; then
+# These settings are for the server only. Up to Zeppelin 0.11, an interpreter process would start
+# the old cluster mode if it had zeppelin.cluster.addr.
+if \$zeppelin_cluster_server; then
   JAVA_OPTS=\${JAVA_OPTS:-}\$zeppelin_cluster_agent
   [[ ! -f \$zeppelin_cluster_options ]] || JAVA_OPTS+=" @\$zeppelin_cluster_options"
-  # With logins, a paragraph must not attach to this JVM, nor read its options or its crash report.
-  [[ ! -e \${zeppelin_cluster_options%/*}/shiro.ini ]] || JAVA_OPTS+=\$zeppelin_cluster_closed
-  # The server loads classes from its working directory, so it leaves one where paragraphs may write.
-  if [[ -e \${zeppelin_cluster_options%/*}/shiro.ini && \$zeppelin_cluster_script != common.sh ]]; then
-    for zeppelin_cluster_name in ZEPPELIN_{HOME,CONF_DIR,LOG_DIR,PID_DIR,WAR,ANGULAR_WAR} JAVA_HOME; do
-      [[ \${!zeppelin_cluster_name:-/} == /* ]] ||
-        export "\$zeppelin_cluster_name=\$PWD/\${!zeppelin_cluster_name}"
-    done
-    export ZEPPELIN_STARTED_IN=\${ZEPPELIN_STARTED_IN:-\$PWD}
-    cd -- "\$ZEPPELIN_HOME" || cd /
-  fi
   # Settings
 OURS
   settings
   cat <<'OURS'
 fi
-unset zeppelin_cluster_{agent,closed,name,options,script}
+unset zeppelin_cluster_{agent,options,server}
 OURS
 }
 

@@ -105,7 +105,10 @@ archive_files() {
     <fileSet>
       <directory>${cluster.archive}/bin</directory>
       <outputDirectory>bin</outputDirectory>
-      <includes><include>zeppelin-cluster</include></includes>
+      <includes>
+        <include>zeppelin-cluster</include>
+        <include>zeppelin-cluster-server.sh</include>
+      </includes>
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
@@ -186,6 +189,19 @@ insert() {
   printf '   <%s>\n%s\n' "$2" "$lines"
 }
 
+# Prints a hunk that adds a line after the block that reads zeppelin-env.sh. In all releases, that
+# block ends with the "fi" nearest to line 80. Without the profile, bin lacks the module's script.
+read_server_script() {
+  cat <<'PATCH'
+diff --git a/bin/common.sh b/bin/common.sh
+--- a/bin/common.sh
++++ b/bin/common.sh
+@@ -80,1 +80,2 @@
+ fi
++[[ ! -f $ZEPPELIN_HOME/bin/zeppelin-cluster-server.sh ]] || . "$ZEPPELIN_HOME/bin/zeppelin-cluster-server.sh"
+PATCH
+}
+
 write_patch() {
   local module=$1 patch=patches/${1%/pom.xml}.patch
   [[ $module == "$server" || $module == "$distribution" ]] ||
@@ -199,6 +215,7 @@ write_patch() {
       insert "$distribution" profiles profile unpack_archive
     fi
     insert zeppelin-distribution/src/assemble/distribution.xml fileSets archive_files
+    read_server_script
   } >"$root/$patch"
   say "wrote $patch"
 }

@@ -52,6 +52,7 @@
       <includes>
         <include>common.sh</include>
         <include>installation.sh</include>
+        <include>zeppelin-cluster-server.sh</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

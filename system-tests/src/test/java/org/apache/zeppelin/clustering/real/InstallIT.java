@@ -20,6 +20,7 @@ public class InstallIT extends InstallScripts {
 
   @Test
   public void theServerLoadsTheModuleAndItsInterpreterProcessesDoNot() throws Exception {
+    environment.put("JAVA_HOME", java("17.0.9"));
     usersEnv(
         "export ZEPPELIN_JAVA_OPTS=\"$ZEPPELIN_JAVA_OPTS -Dserver\"\n"
             + "export ZEPPELIN_INTP_JAVA_OPTS=\"$ZEPPELIN_JAVA_OPTS -Dprocess\"\n");
@@ -39,9 +40,39 @@ public class InstallIT extends InstallScripts {
     assertEquals("", said.get("process in"));
   }
 
+  /** Returns the home of a Java that only prints its version. */
+  private String java(String version) throws Exception {
+    Path bin = Files.createDirectories(top.resolve(version).resolve("bin"));
+    script(
+        bin.resolve("java"), "#!/bin/sh", "echo 'openjdk full version \"" + version + "+9\"' >&2");
+    return bin.getParent().toString();
+  }
+
+  /** Java 11 does not start with this option. */
+  @Test
+  public void onlyAJavaThatWarnsOfNativeAccessGetsTheOption() throws Exception {
+    String option = "--enable-native-access=ALL-UNNAMED";
+    environment.put("JAVA_HOME", java("25"));
+    install(module("1.0"));
+    Map<String, String> said = start(home);
+    assertEquals(1, count(said.get("server"), option));
+    assertEquals(0, count(said.get("process has"), option));
+
+    String installed = Files.readString(env());
+    String older = "export JAVA_HOME=" + java("11.0.2") + "\n";
+    String sourced = ". " + Files.writeString(top.resolve("site.sh"), older) + "\n";
+    for (String text : List.of(older + installed, installed + older, installed + sourced)) {
+      Files.writeString(env(), text);
+      assertEquals(text, 0, count(start(home).get("server"), option));
+    }
+    Files.writeString(env(), installed + "# export JAVA_HOME=\nexport ZEPPELIN_MEM=-Xmx2g\n");
+    assertEquals(1, count(start(home).get("server"), option));
+  }
+
   /** Checks the command lines of the script and of all Java processes. */
   @Test
   public void secretsAppearOnNoCommandLine() throws Exception {
+    environment.put("JAVA_HOME", java("11.0.2"));
     Map<String, String> before = digest(home);
     String key = "it's a \"key\" with \\ and spaces";
     Path file = top.resolve("settings");

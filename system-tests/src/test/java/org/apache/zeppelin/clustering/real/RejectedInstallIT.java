@@ -46,7 +46,8 @@ public class RejectedInstallIT extends InstallScripts {
         installing(home, zip("a.jar", "", "hooks/Agent.class")), "zeppelin-cluster-VERSION.jar");
     // A checkout without a build.
     Path dev = Files.createDirectories(top.resolve("checkout/dev"));
-    for (String script : List.of("install.sh", "installation.sh", "common.sh")) {
+    for (String script :
+        List.of("install.sh", "installation.sh", "zeppelin-cluster-server.sh", "common.sh")) {
       Files.copy(DEV.resolve(script), dev.resolve(script));
     }
     refused(command("bash", dev.resolve("install.sh"), home), "mvn -DskipTests package");

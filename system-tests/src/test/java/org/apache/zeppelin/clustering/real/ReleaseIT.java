@@ -126,11 +126,28 @@ public class ReleaseIT {
                     + " %1$s verify -q /opt/zeppelin && %1$s doctor /opt/zeppelin",
                 command, RealCluster.FAST_START));
     assertTrue(said, said.contains("has all members") && said.contains("No problem found"));
+    assertFalse(said, said.contains("can attach"));
     String arguments = Files.readString(Path.of("/proc/" + cluster.pid(1) + "/cmdline"));
     assertEquals(arguments, !builtIn, arguments.contains("-javaagent"));
     for (String file : List.of("conf/shiro-ldap.ini", "zeppelin-cluster/bin/make-certs.sh")) {
       assertEquals(file, builtIn, Files.exists(Path.of(release, file)));
     }
+  }
+
+  @Test
+  public void aStartPrintsNoWarningOfTheJvm() throws Exception {
+    String printed = Files.readString(dir.resolve("n1/logs/console.log"));
+    assertFalse(printed, printed.contains("sun.misc.Unsafe") || printed.contains("native-access"));
+  }
+
+  @Test
+  public void aToolOfTheSameUserCannotAttachToTheServer() throws Exception {
+    String said =
+        cluster.script(
+            "run",
+            "1",
+            "jcmd -J-Dsun.tools.attach.attachTimeout=3000 $(cat run/*.pid) VM.version 2>&1 || true");
+    assertTrue(said, said.contains("AttachNotSupportedException"));
   }
 
   /** After 0.12.1, the export button of each user's page reads the route "client". */

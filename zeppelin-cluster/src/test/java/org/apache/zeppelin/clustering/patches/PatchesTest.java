@@ -28,6 +28,7 @@ public class PatchesTest {
   private static final String SERVER = "zeppelin-server/pom.xml";
   private static final String DISTRIBUTION = "zeppelin-distribution/pom.xml";
   private static final String DESCRIPTOR = "zeppelin-distribution/src/assemble/distribution.xml";
+  private static final String SCRIPT = "bin/common.sh";
   private static final String MODULE = "<artifactId>zeppelin-cluster</artifactId>";
 
   @Rule public final TemporaryFolder source = new TemporaryFolder();
@@ -72,11 +73,16 @@ public class PatchesTest {
     write(SERVER, pom.replace("%s", profile));
     write(DISTRIBUTION, pom.replace("%s", ""));
     write(DESCRIPTOR, "<assembly>\n  <fileSets>\n  </fileSets>\n</assembly>\n");
+    write(
+        SCRIPT,
+        "if true; then\n  ZEPPELIN_CONF_DIR=$ZEPPELIN_HOME/conf\nfi\n"
+            + "if true; then\n  . $ZEPPELIN_CONF_DIR/zeppelin-env.sh\nfi\n"
+            + "JAVA_OPTS+=\" $ZEPPELIN_JAVA_OPTS\"\n");
   }
 
   private Map<String, String> texts() throws Exception {
     Map<String, String> texts = new TreeMap<>();
-    for (String name : List.of("pom.xml", SERVER, DISTRIBUTION, DESCRIPTOR)) {
+    for (String name : List.of("pom.xml", SERVER, DISTRIBUTION, DESCRIPTOR, SCRIPT)) {
       texts.put(name, Files.readString(source.getRoot().toPath().resolve(name)));
     }
     return texts;
@@ -120,6 +126,43 @@ public class PatchesTest {
     write(DESCRIPTOR, "<assembly/>\n");
     Map<String, String> plain = texts();
     apply(1, DESCRIPTOR);
+    assertEquals(plain, texts());
+  }
+
+  /** Returns the options for Java that a script of this name gets from the patched common.sh. */
+  private String optionsOf(String script) throws Exception {
+    write(script, "set -e; . $ZEPPELIN_HOME/bin/common.sh; echo $JAVA_OPTS");
+    ProcessBuilder builder = new ProcessBuilder("bash", source.getRoot() + "/" + script);
+    builder.environment().put("ZEPPELIN_HOME", source.getRoot().toString());
+    builder.environment().remove("JAVA_OPTS");
+    Process process = builder.redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(output, 0, process.waitFor());
+    return output.strip();
+  }
+
+  @Test
+  public void onlyAServerThatWasBuiltWithTheProfileGetsTheOptionsOfTheModule() throws Exception {
+    writeSource("using-source-tree");
+    write("conf/zeppelin-env.sh", "ZEPPELIN_JAVA_OPTS=-Dusers");
+    write("conf/shiro.ini", "");
+    apply(0, "is applied");
+    assertEquals("-Dusers", optionsOf("bin/zeppelin.sh"));
+
+    String ours = "zeppelin-cluster-server.sh";
+    assertTrue(texts().get(DESCRIPTOR).contains("<include>" + ours + "</include>"));
+    write("bin/" + ours, Files.readString(ROOT.resolve("dev").resolve(ours)));
+    String options = optionsOf("bin/zeppelin.sh");
+    assertTrue(options, options.matches(".*-XX:\\+DisableAttachMechanism .* -Dusers"));
+    assertEquals("-Dusers", optionsOf("bin/interpreter.sh"));
+  }
+
+  @Test
+  public void aScriptThatReadsTheSettingsElsewhereIsRefused() throws Exception {
+    writeSource("using-source-tree");
+    write(SCRIPT, "if true; then\n  true\nfi\n. $ZEPPELIN_CONF_DIR/zeppelin-env.sh\n");
+    Map<String, String> plain = texts();
+    apply(1, SCRIPT);
     assertEquals(plain, texts());
   }
 

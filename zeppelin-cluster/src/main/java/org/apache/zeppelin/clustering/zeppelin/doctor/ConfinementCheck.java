@@ -39,12 +39,17 @@ final class ConfinementCheck {
   private final FolderProposal proposal;
   private final boolean remoteNotes;
 
+  /** In a build with -Pcluster, this script gives the server the options. */
+  private final Path serverScript;
+
   ConfinementCheck(ClusterSettings server) {
     this.settings = server.config();
     this.account = ServerAccount.of(server.zeppelin(), settings);
     this.launches = new ConfinedLaunches(server.zeppelin(), settings, account.files());
     this.proposal = new FolderProposal(settings, account.files());
     this.remoteNotes = server.storage().isRemote();
+    this.serverScript =
+        Path.of(server.zeppelin().getZeppelinHome(), "bin/zeppelin-cluster-server.sh");
   }
 
   ConfinedLaunches launches() {
@@ -78,7 +83,8 @@ final class ConfinementCheck {
       findings.noteSentences(BLOCKED);
     }
     // The script that starts this JVM passes on these options of the server.
-    if (!ManagementFactory.getRuntimeMXBean().getInputArguments().containsAll(OPTIONS)) {
+    if (!ManagementFactory.getRuntimeMXBean().getInputArguments().containsAll(OPTIONS)
+        && !Files.exists(serverScript)) {
       findings.note(
           "Paragraphs can attach to the server's JVM. Add "
               + String.join(" ", OPTIONS)
