@@ -102,6 +102,16 @@ clean_up() {
   rm -rf -- "$work"
 }
 
+# The Maven and the JDK that build the module are too new for Zeppelin: Maven 3.10 refuses its poms,
+# and its Scala does not run on JDK 25.
+print_commands() {
+  local maven=./mvnw jdk=17
+  [[ -f $source/mvnw ]] || maven=/path/to/maven-3.9/bin/mvn
+  ! grep -q '<java.version>1\.8<' "$source/pom.xml" || jdk=11
+  printf '  cd %q\n' "$source"
+  printf '  JAVA_HOME=/path/to/jdk-%s %s clean package -DskipTests -Pbuild-distr,cluster\n' "$jdk" "$maven"
+}
+
 main() {
   while (($#)); do
     case $1 in
@@ -131,7 +141,9 @@ main() {
   if $reverse; then
     say "${patch#"$root"/} is removed from $source"
   else
-    say "${patch#"$root"/} is applied to $source: build it with -Pcluster"
+    say "${patch#"$root"/} is applied to $source. After 'mvn -DskipTests install' in $root," \
+      "build Zeppelin with these commands, and add your other profiles:"
+    print_commands >&2
   fi
 }
 

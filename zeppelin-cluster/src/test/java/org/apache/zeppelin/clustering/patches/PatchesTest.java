@@ -112,6 +112,21 @@ public class PatchesTest {
   }
 
   @Test
+  public void theCommandsFitTheSourceAndTheManual() throws Exception {
+    writeSource("using-source-tree");
+    write("mvnw", "");
+    String command =
+        "JAVA_HOME=/path/to/jdk-17 ./mvnw clean package -DskipTests -Pbuild-distr,cluster\n";
+    assertTrue(Files.readString(ROOT.resolve("patches/README.md")).contains(command));
+    apply(0, command);
+
+    writeSource("using-source-tree");
+    Files.delete(source.getRoot().toPath().resolve("mvnw"));
+    write("pom.xml", texts().get("pom.xml") + "<java.version>1.8</java.version>\n");
+    apply(0, "JAVA_HOME=/path/to/jdk-11 /path/to/maven-3.9/bin/mvn clean package");
+  }
+
+  @Test
   public void aDefaultProfileOfTheServerStaysActive() throws Exception {
     writeSource("hadoop3");
     String server = texts().get(SERVER);
