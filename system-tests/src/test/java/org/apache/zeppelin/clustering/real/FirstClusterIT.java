@@ -118,14 +118,16 @@ public class FirstClusterIT {
 
   @Test
   public void thePageLeadsFromAServerWithNotesUsersAndFiles() throws Exception {
-    site.run("host1#", "install -d -o zeppelin /data; echo 1000 >/data/total; echo 10 >/home/zeppelin/more");
+    site.run(
+        "host1#",
+        "install -d -o zeppelin /data; echo 1000 >/data/total; echo 10 >/home/zeppelin/more");
     Logins.write(site.shared("shiro.ini"));
     site.run(
         "host1$",
         "cd /opt/zeppelin/conf; cp /shared/shiro.ini .; echo '"
             + PRIVATE_NOTES
             + "' >zeppelin-site.xml;"
-            + (" cd; " + DAEMON + " start >/dev/null 2>&1"));
+            + (" chmod 700 .; cd; TZ=Asia/Tokyo " + DAEMON + " start >/dev/null 2>&1"));
     RealCluster plain = site.at("host1", 8080);
     plain.awaitText("the plain server", () -> plain.raw(1, "/version"), "version");
     RealCluster owner = plain.as(1, "bob", "autumn");
@@ -137,6 +139,7 @@ public class FirstClusterIT {
     type("unpack-the-module");
     String question = refused("host1#", INIT);
     assertHas(owner.raw(1, "/notebook/" + sales), "100010");
+    assertHas(found("missing or different: (.*)", question), "TZ");
     String answer = " " + lines(question, "--set .*", " ");
     assertHas(answer, "home=/home/zeppelin", "folders=/data");
     site.run("host1$", DAEMON + " stop >/dev/null 2>&1");
@@ -147,7 +150,8 @@ public class FirstClusterIT {
     String remedy = refused("host2#", forming.get(1).text + " <<<" + token);
     for (Manual.Command join : forming.subList(1, forming.size())) {
       site.run(
-          join.machine + "#", "set -e; install -d -o zeppelin /data\n" + lines(remedy, AS_ROOT, "\n"));
+          join.machine + "#",
+          "set -e; install -d -o zeppelin /data\n" + lines(remedy, AS_ROOT, "\n"));
       typeWith(join, " <<<" + token);
     }
 
@@ -167,6 +171,7 @@ public class FirstClusterIT {
     site.at("host2", 8080).awaitOnline(1);
     Manual.Command status = crash.get(1);
     Await.until("good health", () -> status.shows(site.run("host3$", status.text + " || true")));
+    assertEquals("600\n", site.run("host3#", "stat -c %a /opt/zeppelin/conf/shiro.ini"));
     assertHas(site.run("host3#", "systemctl cat zeppelin"), "drain --wait --local /opt/zeppelin");
     assertLacks(
         site.run("host3#", "find /opt/zeppelin/conf /opt/zeppelin/cluster -user root"), "/");
@@ -211,8 +216,19 @@ public class FirstClusterIT {
         refused("host2$", join + " <<<" + token), "Interpreters missing on host1:6000: extra");
     site.run("host2$", "rmdir /opt/zeppelin/interpreter/extra");
     String unsafe = " --set zeppelin.cluster.interpreter.folders=/opt";
+    // The cluster has another file of this name, which the refusal must bring back.
+    site.run("host1$", "echo of the cluster >/opt/zeppelin/conf/key.json");
+    site.run("host2$", "echo own >/opt/zeppelin/conf/key.json");
     assertHas(refused("host2$", join + unsafe + " <<<" + token), "Nothing was changed");
+    assertEquals("own\n", site.run("host2$", "cat /opt/zeppelin/conf/key.json"));
 
+    String interrupted =
+        join
+            + " <<<"
+            + token
+            + " >said & until grep -q Installing said; do sleep 0.1; done;"
+            + " kill -KILL -- -$!";
+    site.run("host2$", "set -m; touch said; " + interrupted);
     assertHas(site.run("host2$", join + " <<<" + token), "Join a third");
     site.run("host3$", "cp -a /opt/zeppelin/conf ~/unpacked; echo " + token + " >~/token");
     assertHas(site.run("host3$", join + " --token-file token"), "has 3 servers");
@@ -227,7 +243,9 @@ public class FirstClusterIT {
         "set -e; kill -KILL $("
             + PID
             + "); cd /opt/zeppelin;"
-            + " rm -r cluster conf lib/zeppelin-cluster* /var/lib/zeppelin-secrets/*; mv ~/unpacked conf");
+            + " rm -r cluster conf lib/zeppelin-cluster*; mv ~/unpacked conf");
+    assertHas(refused("host3$", INIT), "use 'join'");
+    site.run("host3$", "rm /var/lib/zeppelin-secrets/*");
     RealCluster admin = first.as(1, "admin", password);
     admin.awaitHealth(1, "host3 does not answer");
     assertHas(

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
@@ -75,25 +76,42 @@ final class InitCommand extends SetupCommand {
   List<String> configure(Json zeppelin, String input, Setup setup)
       throws CommandException, IOException {
     List<String> options = new ArrayList<>();
-    String id = ownId(zeppelin);
-    if (zeppelin.get("id").text().isEmpty()) {
-      set(options, "zeppelin.cluster.addr", id);
-      Path left = secrets().resolve("cluster-secret");
-      String secret = Files.exists(left) ? SavedText.read(left).strip() : FirstLogin.random(32);
-      set(options, "zeppelin.cluster.secret.file", setup.storeSecret(secrets(), secret));
-    } else if (zeppelin.get("secret").text().isEmpty()) {
-      throw new CommandException(
-          ExitStatus.USAGE, id + " has the settings of a cluster already. Start it as usual");
+    if (!zeppelin.get("id").text().isEmpty()) {
+      if (zeppelin.get("secret").text().isEmpty()) {
+        throw new CommandException(
+            ExitStatus.USAGE, "Zeppelin has the settings of a cluster already. Start it as usual");
+      }
+      return options;
     }
+    Optional<Path> former = Setup.usedSecret(secrets());
+    if (former.isPresent()) {
+      throw new CommandException(
+          ExitStatus.USAGE,
+          "This machine was in a cluster, whose secret is in "
+              + former.get()
+              + ". If that cluster has other servers, use 'join'. For a new cluster, move the file away");
+    }
+    set(options, "zeppelin.cluster.addr", ownId(zeppelin));
+    set(
+        options,
+        "zeppelin.cluster.secret.file",
+        setup.storeSecret(secrets(), FirstLogin.random(32)));
     // The name of a machine often has a loopback address there, and no other server is known yet.
-    set(options, "zeppelin.cluster.bind", "0.0.0.0");
-    set(options, "zeppelin.server.addr", "0.0.0.0");
+    set(options, "zeppelin.cluster.bind", ALL_ADDRESSES);
+    set(options, "zeppelin.server.addr", ALL_ADDRESSES);
+    if (!zeppelin.get("address").text().equals(ALL_ADDRESSES)
+        && setting("zeppelin.server.addr").isEmpty()) {
+      say("The web port will listen on all addresses, so that the load balancer reaches it.");
+    }
     Set<String> origins = new LinkedHashSet<>(List.of(origin()));
     zeppelin.get("origins").items().forEach(origin -> origins.add(origin.text().strip()));
     if (!origins.contains("*")) {
       set(options, "zeppelin.server.allowed.origins", String.join(",", origins));
     }
     if (zeppelin.get("eventPorts").text().equals(":")) {
+      if (setting("zeppelin.server.rpc.portRange").isEmpty()) {
+        requireFree("localhost", 7001);
+      }
       set(options, "zeppelin.server.rpc.portRange", "7001:7001");
     }
     if (zeppelin.get("processPorts").text().equals(":")) {

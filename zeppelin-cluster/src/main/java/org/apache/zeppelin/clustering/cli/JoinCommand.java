@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -146,6 +147,9 @@ final class JoinCommand extends SetupCommand {
     List<String> options = new ArrayList<>();
     if (plain) {
       setup.adopt(cluster.get("files"));
+      // The other server may have named an address of its machine.
+      set(options, "zeppelin.cluster.bind", ALL_ADDRESSES);
+      set(options, "zeppelin.server.addr", ALL_ADDRESSES);
     }
     set(options, "zeppelin.cluster.addr", String.join(",", addresses));
     set(options, "zeppelin.cluster.server", id);
@@ -157,10 +161,14 @@ final class JoinCommand extends SetupCommand {
   private Path secret(Json zeppelin, String token, Setup setup)
       throws CommandException, IOException {
     String named = zeppelin.get("secret").text();
-    Path file = named.isEmpty() ? secrets().resolve("cluster-secret") : Path.of(named);
-    if (!Files.exists(file)) {
+    Optional<Path> present =
+        named.isEmpty()
+            ? Setup.usedSecret(secrets())
+            : Optional.of(Path.of(named)).filter(Files::exists);
+    if (present.isEmpty()) {
       return setup.storeSecret(secrets(), token);
     }
+    Path file = present.get();
     if (!SavedText.read(file).lines().map(String::strip).anyMatch(token::equals)) {
       throw new CommandException(
           ExitStatus.USAGE,

@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * Stops and starts the Zeppelin of this machine for {@code init} and {@code join}: as root with
@@ -20,6 +22,8 @@ final class ServerControl {
   static final String ROOT = "root";
 
   private static final String UNIT = "zeppelin";
+  private static final String PATH_OF_SERVICES =
+      "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
   private static final Path UNITS = Path.of("/etc/systemd/system");
   private static final String DROP_IN = "zeppelin.service.d/zeppelin-cluster.conf";
   private static final Path USUAL_ARCHIVE = Path.of("/opt/zeppelin-cluster");
@@ -39,36 +43,56 @@ final class ServerControl {
     return System.getProperty("user.name").equals(ROOT);
   }
 
-  /** Returns a command that runs this one as Zeppelin's user. */
+  /**
+   * Returns a command that runs this one as Zeppelin's user. It gets neither the terminal of root
+   * nor its variables, but those of the service.
+   */
   List<String> asUser(List<String> command) {
-    List<String> all = new ArrayList<>(isRoot() ? List.of("runuser", "-u", user, "--") : List.of());
+    List<String> all = new ArrayList<>();
+    if (isRoot()) {
+      all.addAll(List.of("setsid", "--wait", "env", "-i", "PATH=" + PATH_OF_SERVICES));
+      all.addAll(variables());
+      all.addAll(List.of("runuser", "-u", user, "--"));
+    }
     all.addAll(command);
     return all;
   }
 
-  boolean usesSystemd() throws InterruptedException {
-    return isRoot() && succeeds("systemctl", "show-environment");
+  private static List<String> variables() {
+    Map<String, String> all = new TreeMap<>(System.getenv());
+    all.keySet().retainAll(List.of("JAVA_HOME", "LANG", "ZEPPELIN_CONF_DIR"));
+    all.putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
+    return all.entrySet().stream().map(Object::toString).collect(Collectors.toList());
   }
 
-  /** Whether {@link #restart} would stop a running Zeppelin. */
-  boolean controlsServer() throws IOException, InterruptedException {
-    return directoryOfDaemon().isPresent()
-        || (usesSystemd() && succeeds("systemctl", "is-active", UNIT));
+  boolean usesSystemd() throws InterruptedException {
+    return isRoot() && succeeds(List.of("systemctl", "show-environment"));
+  }
+
+  /** Whether Zeppelin runs as a service that {@link #restart} would stop. */
+  boolean runsService() throws InterruptedException {
+    return usesSystemd() && succeeds(List.of("systemctl", "is-active", UNIT));
   }
 
   /** The server keeps its working directory, where the relative paths of paragraphs begin. */
   void restart() throws IOException, InterruptedException {
-    Optional<Path> daemon = directoryOfDaemon();
-    Path directory = daemon.orElse(isRoot() ? home : Path.of("").toAbsolutePath());
+    Optional<DaemonServer> daemon = DaemonServer.find(home, user);
+    Path directory = daemon.flatMap(DaemonServer::directory).orElse(isRoot() ? home : Path.of(""));
+    if (!succeeds(asUser(List.of("test", "-x", directory.toAbsolutePath().toString())))) {
+      directory = home;
+    }
     String script = home.resolve("bin/zeppelin-daemon.sh").toString();
     if (daemon.isPresent()) {
       run(home, asUser(List.of(script, "stop")));
+      if (DaemonServer.find(home, user).isPresent()) {
+        throw new IOException("Zeppelin has not stopped. Stop it, and repeat the command");
+      }
     }
     if (!usesSystemd()) {
-      run(directory, asUser(List.of(script, "start")));
+      run(directory.toAbsolutePath(), asUser(List.of(script, "start")));
       return;
     }
-    if (succeeds("systemctl", "cat", UNIT)) {
+    if (succeeds(List.of("systemctl", "cat", UNIT))) {
       // With the commands that have started it.
       run(home, List.of("systemctl", "stop", UNIT));
     } else {
@@ -85,17 +109,14 @@ final class ServerControl {
   }
 
   private String unit(Path directory) {
-    String java = System.getenv().getOrDefault("JAVA_HOME", System.getProperty("java.home"));
-    String conf = System.getenv("ZEPPELIN_CONF_DIR");
     return String.join(
         "\n",
         "# Written by zeppelin-cluster. " + DROP_IN + " has the commands.",
         "[Unit]",
         "Description=Apache Zeppelin",
         "[Service]",
-        "WorkingDirectory=" + directory,
-        "Environment=\"JAVA_HOME=" + java + "\"",
-        conf == null ? "" : "Environment=\"ZEPPELIN_CONF_DIR=" + conf + "\"",
+        "WorkingDirectory=-" + directory,
+        "Environment=\"" + String.join("\" \"", variables()) + "\"",
         "[Install]",
         "WantedBy=multi-user.target",
         "");
@@ -110,38 +131,7 @@ final class ServerControl {
         .replace(USUAL_ARCHIVE + "/", (linked ? USUAL_ARCHIVE : Archive.root()) + "/");
   }
 
-  /** Present if the daemon script has started a server that still runs. */
-  private Optional<Path> directoryOfDaemon() throws IOException {
-    Path pids = home.resolve("run");
-    try (Stream<Path> files = Files.isDirectory(pids) ? Files.list(pids) : Stream.empty()) {
-      return files
-          .filter(
-              file -> file.getFileName().toString().matches("zeppelin-(?!interpreter-).*\\.pid"))
-          .flatMap(file -> directoryOf(file).stream())
-          .findFirst();
-    }
-  }
-
-  private static Optional<Path> directoryOf(Path pidFile) {
-    try {
-      Path process = Path.of("/proc", Long.valueOf(Files.readString(pidFile).strip()).toString());
-      // Another program can have got the number.
-      return Optional.of(process.resolve("cwd").toRealPath())
-          .filter(any -> textOf(process.resolve("cmdline")).contains("ZeppelinServer"));
-    } catch (IOException | NumberFormatException ended) {
-      return Optional.empty();
-    }
-  }
-
-  private static String textOf(Path file) {
-    try {
-      return Files.readString(file, StandardCharsets.ISO_8859_1);
-    } catch (IOException ended) {
-      return "";
-    }
-  }
-
-  private static boolean succeeds(String... command) throws InterruptedException {
+  private static boolean succeeds(List<String> command) throws InterruptedException {
     try {
       return new ProcessBuilder(command)
               .redirectErrorStream(true)
@@ -167,7 +157,10 @@ final class ServerControl {
       process.getOutputStream().close();
       if (process.waitFor() != 0) {
         throw new IOException(
-            textOf(output) + "'" + String.join(" ", command) + "' has failed: see above");
+            Files.readString(output, StandardCharsets.ISO_8859_1)
+                + "'"
+                + String.join(" ", command)
+                + "' has failed: see above");
       }
     } finally {
       Files.delete(output);

@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -29,18 +30,27 @@ import org.apache.zeppelin.clustering.cli.client.Json;
 final class Setup implements AutoCloseable {
 
   private static final String FORMER = "before-join";
+  private static final String SECRET = "cluster-secret";
+  private static final String UNUSED = SECRET + ".unused";
 
   private final Path home;
   private final Path conf;
   private final Map<Path, byte[]> before = new HashMap<>();
   private final Map<Path, Set<PosixFilePermission>> modes = new HashMap<>();
   private final List<Path> created = new ArrayList<>();
+  private Path unusedMark;
   private boolean kept;
 
   Setup(Path home, Path conf) throws IOException {
     this.home = home;
     this.conf = conf;
     for (Path file : files()) {
+      remember(file);
+    }
+  }
+
+  private void remember(Path file) throws IOException {
+    if (Files.exists(file) && !created.contains(file) && !before.containsKey(file)) {
       before.put(file, Files.readAllBytes(file));
       modes.put(file, Files.getPosixFilePermissions(file));
     }
@@ -60,6 +70,7 @@ final class Setup implements AutoCloseable {
 
   /** Creates or replaces a file in one step. Only its owner can read a new one. */
   void write(Path file, byte[] content) throws IOException {
+    remember(file);
     Path folder = Files.createDirectories(file.getParent());
     Path unfinished = Files.createTempFile(folder, ".unfinished-", "");
     Files.write(unfinished, content);
@@ -95,6 +106,7 @@ final class Setup implements AutoCloseable {
         write(former, Files.readAllBytes(file));
       }
       if (files.get(name).isAbsent()) {
+        remember(file);
         Files.deleteIfExists(file);
       } else {
         write(file, content);
@@ -104,11 +116,19 @@ final class Setup implements AutoCloseable {
     }
   }
 
+  /** The secret of a cluster, but not one that an interrupted command has left. */
+  static Optional<Path> usedSecret(Path folder) {
+    return Optional.of(folder.resolve(SECRET))
+        .filter(file -> Files.exists(file) && !Files.exists(folder.resolve(UNUSED)));
+  }
+
   /** Returns the file. */
   Path storeSecret(Path folder, String secret) throws IOException {
     Files.createDirectories(
         folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    Path file = folder.resolve("cluster-secret");
+    unusedMark = folder.resolve(UNUSED);
+    write(unusedMark, new byte[0]);
+    Path file = folder.resolve(SECRET);
     write(file, (secret + "\n").getBytes(StandardCharsets.UTF_8));
     return file;
   }
@@ -137,7 +157,10 @@ final class Setup implements AutoCloseable {
     }
   }
 
-  void keep() {
+  void keep() throws IOException {
+    if (unusedMark != null) {
+      Files.delete(unusedMark);
+    }
     kept = true;
   }
 
@@ -149,7 +172,7 @@ final class Setup implements AutoCloseable {
     List<Path> added = new ArrayList<>(files());
     added.addAll(created);
     // In this order, so that no script of Zeppelin reads a file that is gone.
-    for (Map.Entry<Path, byte[]> each : before.entrySet()) {
+    for (Map.Entry<Path, byte[]> each : Map.copyOf(before).entrySet()) {
       Path file = each.getKey();
       if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), each.getValue())) {
         write(file, each.getValue());

@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
 import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import picocli.CommandLine.Option;
 
 /**
@@ -28,6 +29,8 @@ import picocli.CommandLine.Option;
  * because that user can change the scripts which they read.
  */
 abstract class SetupCommand extends Subcommand {
+
+  static final String ALL_ADDRESSES = "0.0.0.0";
 
   private static final int RAFT_PORT = 6000;
   private static final Path SECRETS = Path.of("/var/lib/zeppelin-secrets");
@@ -42,10 +45,9 @@ abstract class SetupCommand extends Subcommand {
   private static final String STEP = "ZEPPELIN_SETUP_STEP";
 
   private enum Step {
-    /** No program may have the web port. */
     CONFIGURE,
-    /** The next step stops the Zeppelin that has the web port. */
-    CONFIGURE_BESIDE_SERVER,
+    /** The web port is that of a service, which root stops next. */
+    CONFIGURE_BESIDE_SERVICE,
     FINISH
   }
 
@@ -101,7 +103,7 @@ abstract class SetupCommand extends Subcommand {
     Archive.file("bin/install.sh");
     ServerControl server = new ServerControl(home(), user());
     String input = readInput();
-    Step first = server.controlsServer() ? Step.CONFIGURE_BESIDE_SERVER : Step.CONFIGURE;
+    Step first = server.runsService() ? Step.CONFIGURE_BESIDE_SERVICE : Step.CONFIGURE;
     int status = runAsUser(server, first, input);
     if (status == ExitStatus.OK) {
       say("Starting Zeppelin" + (server.usesSystemd() ? " as the service zeppelin." : "."));
@@ -174,21 +176,58 @@ abstract class SetupCommand extends Subcommand {
       say(id + " is running already, and keeps its settings. install.sh changes them.");
       return RUNS;
     }
-    if (next == Step.CONFIGURE && listens("localhost", (int) zeppelin.get("port").number())) {
+    Optional<DaemonServer> daemon =
+        DaemonServer.find(home(), user()).filter(any -> next == Step.CONFIGURE);
+    if (next == Step.CONFIGURE && daemon.isEmpty()) {
+      requireFree(zeppelin.get("address").text(), (int) zeppelin.get("port").number());
+    }
+    Optional<Path> otherConf = daemon.flatMap(DaemonServer::conf);
+    if (otherConf.isPresent() && !Files.isSameFile(otherConf.get(), jvm.conf())) {
       throw new CommandException(
-          ExitStatus.PROBLEM,
-          "Zeppelin's port "
-              + zeppelin.get("port").number()
-              + " is in use. Stop the program that has it, and repeat the command");
+          ExitStatus.USAGE,
+          "Zeppelin runs with the settings in "
+              + otherConf.get()
+              + ". Name that folder in the variable ZEPPELIN_CONF_DIR");
+    }
+    String own = ownId(zeppelin);
+    requireFree(Membership.host(own), Membership.port(own));
+    requireFree(Membership.host(own), Membership.port(own) + ClusterSettings.SERVICE_PORT_OFFSET);
+    List<String> lost =
+        daemon
+            .filter(any -> zeppelin.get("ownNotes").isTrue())
+            .map(running -> running.variablesLostIn(zeppelin.get("variables")))
+            .orElse(List.of());
+    if (!lost.isEmpty()) {
+      // Before the other checks, so that one attempt names all that is to be done.
+      say(
+          "After a restart, these variables of Zeppelin would be missing or different: "
+              + String.join(", ", lost)
+              + ".");
+      say("Set those that your notes need in conf/zeppelin-env.sh. Then stop Zeppelin.");
     }
     try (Setup setup = new Setup(home(), jvm.conf())) {
       List<String> options = new ArrayList<>(configure(zeppelin, input, setup));
       settings.forEach(setting -> options.addAll(List.of("--set", setting)));
       say("Installing the module, and checking this machine.");
       setup.install(options);
+      if (!lost.isEmpty()) {
+        throw new CommandException(
+            ExitStatus.PROBLEM,
+            "Nothing was changed. Repeat the command when Zeppelin is stopped.");
+      }
       setup.keep();
     }
     return ExitStatus.OK;
+  }
+
+  static void requireFree(String address, int port) throws CommandException {
+    if (listens(address, port)) {
+      throw new CommandException(
+          ExitStatus.PROBLEM,
+          "Zeppelin needs the port "
+              + port
+              + ". Stop the program that has it, and repeat the command");
+    }
   }
 
   /** The entry of this server in {@code zeppelin.cluster.addr}. */
@@ -246,7 +285,7 @@ abstract class SetupCommand extends Subcommand {
               e.getMessage()
                   + "\nZeppelin's log in "
                   + home().resolve("logs")
-                  + " has the cause. Correct it, and repeat the command.");
+                  + " has the cause, or else 'journalctl -u zeppelin'. Correct it, and repeat the command.");
         }
       }
     }
@@ -262,7 +301,9 @@ abstract class SetupCommand extends Subcommand {
             .filter(each -> ServerIds.same(each.get("id").text(), id))
             .filter(each -> each.get("state").text().equals("ONLINE"))
             .filter(each -> !each.get("notes").get("notesToImport").isAbsent())
-            .filter(each -> listens("localhost", (int) zeppelin.get("port").number()))
+            .filter(
+                each ->
+                    listens(zeppelin.get("address").text(), (int) zeppelin.get("port").number()))
             .findFirst()
             .orElseThrow(
                 () -> new CommandException(ExitStatus.UNREACHABLE, id + " has not started"));

@@ -7,11 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,6 +43,8 @@ final class JoiningServers {
       Pattern.compile(
           "(interpreter|credentials|helium|notebook-authorization|cluster-restored)\\.json.*"
               + "|.*\\.template|.*\\.before-zeppelin-cluster|before-join/.*|(.*/)?\\..*");
+
+  private static final String SCRIPT = "zeppelin-cluster-env.sh";
 
   /** The line that install.sh writes. */
   private static final Pattern ADDRESS_LINE =
@@ -87,9 +91,8 @@ final class JoiningServers {
       for (Path file : all.filter(Files::isRegularFile).collect(Collectors.toList())) {
         String name = conf.relativize(file).toString();
         if (!OF_THIS_SERVER.matcher(name).matches()) {
-          String content = Base64.getEncoder().encodeToString(Files.readAllBytes(file));
-          String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
-          files.put(name, Map.of("content", content, "mode", mode));
+          String content = Base64.getEncoder().encodeToString(contentFor(file));
+          files.put(name, Map.of("content", content, "mode", modeOf(file)));
         }
       }
     }
@@ -97,6 +100,28 @@ final class JoiningServers {
         "zeppelin", Releases.presentVersion(),
         "interpreters", new ComparedSettings(settings.zeppelin()).interpreterNames(),
         "files", files);
+  }
+
+  /** Without the identity of this server, so that an interrupted join leaves a plain Zeppelin. */
+  private byte[] contentFor(Path file) throws IOException {
+    return file.equals(conf.resolve(SCRIPT))
+        ? Files.readString(file)
+            .replaceAll("(?m)^  export ZEPPELIN_CLUSTER_(ADDR|SERVER|SECRET_FILE)=.*\n", "")
+            .getBytes(StandardCharsets.UTF_8)
+        : Files.readAllBytes(file);
+  }
+
+  /** Who cannot enter a folder above the file here must not read it on the new server. */
+  private static String modeOf(Path file) throws IOException {
+    String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+    for (Path above = file.toRealPath().getParent(); above != null; above = above.getParent()) {
+      Set<PosixFilePermission> rights = Files.getPosixFilePermissions(above);
+      if (!rights.contains(PosixFilePermission.OTHERS_EXECUTE)) {
+        boolean group = rights.contains(PosixFilePermission.GROUP_EXECUTE);
+        mode = group ? mode.substring(0, 6) + "---" : mode.substring(0, 3) + "------";
+      }
+    }
+    return mode;
   }
 
   /**
@@ -109,7 +134,7 @@ final class JoiningServers {
     if (!addresses.matches("[\\w.:,\\[\\]-]+")) {
       throw new IllegalArgumentException("these are no addresses");
     }
-    Path file = conf.resolve("zeppelin-cluster-env.sh");
+    Path file = conf.resolve(SCRIPT);
     Matcher line = ADDRESS_LINE.matcher(Files.exists(file) ? Files.readString(file) : "");
     if (!line.find()) {
       return false;

@@ -75,7 +75,8 @@ final class ConfinementCheck {
       folders(keys, findings);
     } catch (ParagraphFolders.RefusedFolder e) {
       findings.problem(
-          e.getMessage() + ".", undecided ? List.of() : proposal.remedy(e.folder(), account.name()));
+          e.getMessage() + ".",
+          undecided ? List.of() : proposal.remedy(e.folder(), account.name()));
     } catch (IOException e) {
       findings.problem(e.getMessage() + ".");
     }

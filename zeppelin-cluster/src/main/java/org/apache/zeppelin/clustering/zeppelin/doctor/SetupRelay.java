@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.shiro.config.Ini;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -81,6 +82,8 @@ public final class SetupRelay {
         "id", member ? ClusterSettings.read(zeppelin).self() : "",
         "secret", settings.get(Settings.SECRET_FILE).map(Path::toString).orElse(""),
         "port", zeppelin.useSsl() ? zeppelin.getServerSslPort() : zeppelin.getServerPort(),
+        "address", zeppelin.getServerAddress(),
+        "variables", new TreeMap<>(System.getenv()),
         "origins", zeppelin.getAllowedOrigins().toArray(new String[0]),
         "eventPorts", new ComparedSettings(zeppelin).eventPorts(),
         "processPorts", zeppelin.getInterpreterPortRange(),
