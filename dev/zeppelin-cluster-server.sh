@@ -53,6 +53,7 @@ fi
 
 # A confined process has other directories, whatever the user's settings say.
 if [[ -n ${ZEPPELIN_CLUSTER_PROCESS_LOGS:-} ]]; then
+  # shellcheck disable=SC2034 # used by interpreter.sh
   ZEPPELIN_LOG_DIR=$ZEPPELIN_CLUSTER_PROCESS_LOGS ZEPPELIN_PID_DIR=$ZEPPELIN_CLUSTER_PROCESS_LOGS
   ZEPPELIN_INTP_JAVA_OPTS=${ZEPPELIN_INTP_JAVA_OPTS:-}${ZEPPELIN_CLUSTER_PROCESS_OPTS:-}
 fi
