@@ -26,6 +26,7 @@ public class FirstClusterIT {
 
   private static final String INIT = "zeppelin-cluster init /opt/zeppelin --url http://proxy";
   private static final String TOKEN = "token.*:\n +(\\S+)";
+  private static final String WITHOUT_LOGIN = "unset ZEPPELIN_CLUSTER_LOGIN; ";
   private static final String AS_ROOT = "(install|find|usermod) .*";
   private static final String DAEMON = "/opt/zeppelin/bin/zeppelin-daemon.sh";
   private static final String PID = "cat /opt/zeppelin/run/zeppelin-zeppelin-$HOSTNAME.pid";
@@ -156,7 +157,7 @@ public class FirstClusterIT {
     }
 
     List<Manual.Command> balancer = commands("start-the-load-balancer");
-    site.type(balancer.get(0));
+    site.run("host1$", WITHOUT_LOGIN + balancer.get(0).text);
     site.run("host1$", "cp zeppelin.cfg /shared");
     site.run("admin#", "cp /shared/zeppelin.cfg /etc/haproxy");
     site.type(balancer.get(1));
@@ -170,7 +171,9 @@ public class FirstClusterIT {
     bob.awaitText("a run", () -> bob.run(1, sales, paragraph).text, "100010");
     site.at("host2", 8080).awaitOnline(1);
     Manual.Command status = crash.get(1);
-    Await.until("good health", () -> status.shows(site.run("host3$", status.text + " || true")));
+    Await.until(
+        "good health",
+        () -> status.shows(site.run("host3$", WITHOUT_LOGIN + status.text + " || true")));
     assertEquals("600\n", site.run("host3#", "stat -c %a /opt/zeppelin/conf/shiro.ini"));
     assertHas(site.run("host3#", "systemctl cat zeppelin"), "drain --wait --local /opt/zeppelin");
     assertLacks(
