@@ -6,6 +6,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.access.Permission;
@@ -17,6 +18,8 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
@@ -57,10 +60,25 @@ final class PlantedDefects {
     return false;
   }
 
+  private static boolean dropsTheHistoryOfARemovedNote() {
+    return false;
+  }
+
+  private static boolean storesAnEarlierTextAsTheNote() {
+    return false;
+  }
+
+  private static boolean refusesASecondAttempt() {
+    return false;
+  }
+
   private static boolean concernsNewNotes() {
     return commitsPermissionsFirst()
         || commitsTheTextFirst()
         || opensTheHistoryOfARemovedNote()
+        || dropsTheHistoryOfARemovedNote()
+        || storesAnEarlierTextAsTheNote()
+        || refusesASecondAttempt()
         || losesTheHistoryOfANewNote();
   }
 
@@ -127,8 +145,20 @@ final class PlantedDefects {
     if (opensTheHistoryOfARemovedNote() && newest.has(Schema.REMOVED_NOTES, noteId)) {
       commands.set(permission, Schema.PERMISSIONS.put(noteId, Permission.PUBLIC.entry()));
     }
-    if (losesTheHistoryOfANewNote()) {
-      commands.get(0).getCompareAndSet().getValue().getContent().unsetRevisions();
+    ContentEntry content = commands.get(0).getCompareAndSet().getValue().getContent();
+    Optional<RemovedEntry> removed = newest.value(Schema.REMOVED_NOTES, noteId);
+    if (losesTheHistoryOfANewNote() || (dropsTheHistoryOfARemovedNote() && removed.isPresent())) {
+      content.unsetRevisions();
+    }
+    if (storesAnEarlierTextAsTheNote()) {
+      removed.ifPresent(note -> content.setNote(note.getContent().getNote()));
+    }
+    if (refusesASecondAttempt()
+        && newest
+            .row(Schema.OPENED_NOTES, noteId)
+            .filter(row -> row.epoch() < row.version())
+            .isPresent()) {
+      commands.add(Commands.requireEntry(Keys.note(noteId), 0));
     }
     if (commitsPermissionsFirst() || commitsTheTextFirst()) {
       Command early = commands.remove(commitsPermissionsFirst() ? permission : 0);

@@ -151,6 +151,25 @@ public class SimulationTest {
   }
 
   @Test
+  public void lifeShowsARemovedNoteThatLosesItsHistory() throws Exception {
+    assertFinds(
+        LifeScenario.class, " is not whole", "PlantedDefects.dropsTheHistoryOfARemovedNote");
+  }
+
+  @Test
+  public void lifeShowsAnEarlierTextInThePlaceOfTheNote() throws Exception {
+    assertFinds(
+        LifeScenario.class,
+        " is not whole: RESTORE_FROM_BACKUP",
+        "PlantedDefects.storesAnEarlierTextAsTheNote");
+  }
+
+  @Test
+  public void lifeShowsACrashThatBlocksTheNextAttempt() throws Exception {
+    assertFinds(LifeScenario.class, "an action has failed", "PlantedDefects.refusesASecondAttempt");
+  }
+
+  @Test
   public void lifeShowsAPrivateFileThatGetsPublicPermissions() throws Exception {
     assertFinds(LifeScenario.class, "A private text is open", "FirstPermissions.isNew");
   }
