@@ -160,7 +160,8 @@ public class FirstClusterIT {
     site.run("host1$", WITHOUT_LOGIN + balancer.get(0).text);
     site.run("host1$", "cp zeppelin.cfg /shared");
     // The machine has the program, but not the user of its package.
-    site.run("admin#", "cp /shared/zeppelin.cfg /etc/haproxy; useradd --system haproxy");
+    site.run(
+        "admin#", "cp /shared/zeppelin.cfg /etc/haproxy; useradd --system --no-user-group haproxy");
     site.type(balancer.get(1));
     RealCluster bob = site.at("admin", 80).as(1, "bob", "autumn");
     assertEquals(total, bob.run(1, sales, paragraph).success());

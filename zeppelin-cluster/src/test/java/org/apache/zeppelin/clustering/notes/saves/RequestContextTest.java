@@ -11,7 +11,6 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
-import static org.mockito.Mockito.doNothing;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
@@ -431,8 +430,7 @@ public class RequestContextTest {
   @Test
   public void theNoteInMemoryIsSavedAfterAFailedImport() throws IOException {
     NoteWriter writer = mock(NoteWriter.class);
-    // The first write adds a revision.
-    doNothing().doThrow(new IOException("no answer")).when(writer).write(eq(NOTE), any());
+    doThrow(new IOException("no answer")).when(writer).write(eq(NOTE), any());
     Note former = new Note();
     former.setPath("/name");
     NoteManager known = mock(NoteManager.class);
