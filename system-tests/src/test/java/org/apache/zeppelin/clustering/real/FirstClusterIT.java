@@ -196,6 +196,7 @@ public class FirstClusterIT {
   @Test
   public void zeppelinsUserBeginsWithAnEmptyServerAndReplacesAMachine() throws Exception {
     type("unpack-the-module");
+    site.onEach(Site.SERVERS, host -> site.run(host + "#", "chown root /var/lib/zeppelin-secrets"));
     site.run("host1$", "printf '[urls]\\n/** = anon\\n' >/opt/zeppelin/conf/shiro.ini");
     assertHas(refused("host1$", INIT), "--anonymous");
     site.run("host1$", "rm /opt/zeppelin/conf/shiro.ini");
@@ -250,7 +251,7 @@ public class FirstClusterIT {
             + "); cd /opt/zeppelin;"
             + " rm -r cluster conf lib/zeppelin-cluster*; mv ~/unpacked conf");
     assertHas(refused("host3$", INIT), "use 'join'");
-    site.run("host3$", "rm /var/lib/zeppelin-secrets/*");
+    site.run("host3$", "rm -r /opt/zeppelin/.secrets");
     RealCluster admin = first.as(1, "admin", password);
     admin.awaitHealth(1, "host3 does not answer");
     assertHas(

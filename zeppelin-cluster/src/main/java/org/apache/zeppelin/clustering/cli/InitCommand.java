@@ -145,7 +145,11 @@ final class InitCommand extends SetupCommand {
     }
     String id = zeppelin.get("id").text();
     String member = id.equals(withPort(Membership.host(id))) ? Membership.host(id) : id;
-    say(id + " serves users. Its directory notebook is no longer updated, so set up backups.");
+    say(
+        id
+            + " serves users on port "
+            + zeppelin.get("port").text()
+            + ". Its directory notebook is no longer updated, so set up backups.");
     say("Run this on each other machine:");
     say("  zeppelin-cluster join " + member + " " + home());
     say("It asks for this token. Whoever has the token can read all notes:");

@@ -186,6 +186,10 @@ final class Setup implements AutoCloseable {
         Files.delete(file);
       }
     }
+    // Only folders that are empty.
     conf.resolve(FORMER).toFile().delete();
+    if (unusedMark != null && unusedMark.startsWith(home)) {
+      unusedMark.getParent().toFile().delete();
+    }
   }
 }

@@ -257,11 +257,9 @@ abstract class SetupCommand extends Subcommand {
     }
   }
 
-  /** No paragraph reaches either place. */
-  static Path secrets() {
-    return Files.isWritable(SECRETS)
-        ? SECRETS
-        : Path.of(System.getProperty("user.home"), ".zeppelin-secrets");
+  /** Not in the home of the account, which often becomes that of the paragraphs. */
+  final Path secrets() {
+    return Files.isWritable(SECRETS) ? SECRETS : home().resolve(".secrets");
   }
 
   /** Prints each new obstacle. Gives up if no server has answered for {@link #START}. */

@@ -133,7 +133,8 @@ public final class FolderProposal {
         .flatMap(old -> moved.conflict(RealPath.of(old).path(), Access.WRITABLE))
         .ifPresent(
             why -> lines.add(used.get() + " cannot be the home of paragraphs. It " + why + "."));
-    lines.add("From the files and notes of this machine, these values follow for install.sh:");
+    lines.add(
+        "From the files and notes of this machine, these options for init or install.sh follow:");
     boolean hasMoved = !files.account().equals(unmovedAccount());
     String value = hasMoved ? "THE_FORMER_HOME_OF_" + user : text(home.stream());
     lines.add("  --set " + Settings.INTERPRETER_HOME + "=" + value);
