@@ -63,6 +63,10 @@ public class FirstDayIT {
                 shiro,
                 "--set",
                 "zeppelin.notebook.cron.enable=true",
+                "--set",
+                "zeppelin.cluster.interpreter.folders=" + DATA,
+                "--set",
+                "zeppelin.cluster.interpreter.home=none",
                 // A process for the next minute's run would outlast its deleted schedule.
                 "--set",
                 "zeppelin.cluster.warm.lead.ms=0",
