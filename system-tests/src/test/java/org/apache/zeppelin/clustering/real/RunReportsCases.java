@@ -64,7 +64,7 @@ public class RunReportsCases {
 
   @BeforeClass
   public static void up() throws Exception {
-    URI url = URI.create(Files.readString(SHARED.dir().resolveSibling("url")).strip());
+    URI url = URI.create(Files.readString(SHARED.dir().resolveSibling("webhook/url")).strip());
     receiver = HttpServer.create(new InetSocketAddress(url.getHost(), url.getPort()), 0);
     receiver.createContext(
         "/s3cret",

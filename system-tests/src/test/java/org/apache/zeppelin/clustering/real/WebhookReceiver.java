@@ -21,7 +21,8 @@ final class WebhookReceiver implements AutoCloseable {
   private volatile boolean available = true;
 
   WebhookReceiver() throws IOException {
-    URI url = URI.create(Files.readString(SecurityIT.SHARED.dir().resolveSibling("url")).strip());
+    URI url =
+        URI.create(Files.readString(SecurityIT.SHARED.dir().resolveSibling("webhook/url")).strip());
     server = HttpServer.create(new InetSocketAddress(url.getHost(), url.getPort()), 0);
     server.createContext(
         url.getPath(),
