@@ -141,7 +141,7 @@ public class ImportAndMirrorCases {
       JsonObject version =
           RealCluster.objects(
                   bob.get(1, "/cluster/history/" + plan).getAsJsonObject().get("versions"))
-              .get(0);
+              .get(1);
       assertHas(version, "Before ann imported a file");
       Map<String, String> former =
           Map.of("noteId", plan, "revisionId", version.get("id").getAsString());

@@ -65,6 +65,7 @@ final class JoinCommand extends SetupCommand {
   }
 
   @Override
+  @SuppressWarnings("SystemConsoleNull") // A console without a terminal reads the standard input.
   String readInput() throws CommandException, IOException {
     String token;
     if (tokenFile != null) {
