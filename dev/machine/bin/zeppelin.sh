@@ -3,6 +3,7 @@
 #
 # Runs a server in the foreground. For the Zeppelin from the Maven repository, which has no scripts.
 
+export ZEPPELIN_HOME=${ZEPPELIN_HOME:-${BASH_SOURCE[0]%/bin/*}}
 # shellcheck source=dev/machine/bin/common.sh
 source "$ZEPPELIN_HOME/bin/common.sh"
 

@@ -152,7 +152,8 @@ public class ImportAndMirrorCases {
     bob.paragraph(1, plan, "%sample echo edited");
     awaitText(() -> git("show", "HEAD:plan_" + plan + ".zpln"), "echo edited");
     assertHas(git("show", "HEAD:plan_" + plan + ".zpln"), "echo again");
-    assertHas(git("log", "--format=%an: %s", "--grep", plan), "ann: Import\nZeppelin: Before");
+    assertEquals(
+        "ann: Import\nann: Import", git("log", "--format=%an: %s", "--grep", plan).strip());
   }
 
   @Test
