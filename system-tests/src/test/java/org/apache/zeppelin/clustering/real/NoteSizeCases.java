@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
@@ -109,7 +108,7 @@ public class NoteSizeCases {
     cluster.paragraph(2, note, TYPED);
   }
 
-  /** The former text becomes a revision, which a backup has too. */
+  /** The former text becomes a version, which a server with a larger heap shows. */
   private void replace() throws Exception {
     Object file = LargeNotesCases.exported("full", List.of(LargeNotesCases.text("%md mended")));
     Object answer =
@@ -117,10 +116,21 @@ public class NoteSizeCases {
             1, "/cluster/import", Map.of("id", note, "path", "/full", "text", file.toString()));
     assertHas(answer.toString(), "The former note cannot be loaded");
     assertHas(cluster.get(2, "/notebook/" + note).toString(), "%md mended");
-    String backup = cluster.storedNotes(1).toString();
-    Process git =
-        new ProcessBuilder("git", "-C", backup, "show", "HEAD~1:full_" + note + ".zpln").start();
-    assertWhole(new String(git.getInputStream().readAllBytes(), UTF_8));
+    JsonObject version =
+        ZeppelinClient.objects(
+                cluster.get(2, "/cluster/history/" + note).getAsJsonObject().get("versions"))
+            .stream()
+            .filter(each -> each.get("message").getAsString().endsWith("imported a file"))
+            .findFirst()
+            .orElseThrow();
+    cluster.script("drain", "1");
+    try (Browser page = Browser.open(cluster, 2, note)) {
+      Map<String, String> former =
+          Map.of("noteId", note, "revisionId", version.get("id").getAsString());
+      assertWhole(page.ask("NOTE_REVISION", former, "NOTE_REVISION").get("note").toString());
+    } finally {
+      cluster.script("undrain", "1");
+    }
   }
 
   private static void assertWhole(String json) {

@@ -167,9 +167,15 @@ public final class NoteVersions {
         mayPatch,
         (last, staging) -> {
           if (last.text() == StoredText.NONE) {
-            // The previous text cannot be read.
+            // The previous text is damaged, or too large for the heap. A version needs no heap.
             kept.set(true);
-            return last.pointer();
+            added.set(
+                due.filter(change -> !change.isEdit()).isPresent()
+                    && new WholeTexts(metadata, texts.reader(noteId))
+                        .isWhole(new ContentEntry(last.pointer().getNote())));
+            return added.get()
+                ? tryToAdd(noteId, last.pointer(), due.orElseThrow().version(), staging)
+                : last.pointer();
           }
           byte[] previous = last.bytes();
           Optional<StoredRevision> version =
