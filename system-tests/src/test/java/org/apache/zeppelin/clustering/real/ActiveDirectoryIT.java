@@ -79,7 +79,8 @@ public class ActiveDirectoryIT extends DirectoryLogin {
         "jndi.properties",
         example("Active Directory", "properties").getBytes(StandardCharsets.UTF_8));
     Map<String, String> changes =
-        Map.of("ldaps://dc.example.com:636", "ldap://" + address, LOGIN_URL, WITH_CACHE);
+        Map.of(
+            "ldaps://dc.example.com:636", "ldap://" + address, "[main]", "[main]\n" + WITH_CACHE);
     launch(SERVERS, shiroOfPage("Active Directory", changes), SHORT_AGE);
   }
 

@@ -50,8 +50,8 @@ public class SecretCases {
     Bearer token = Bearer.of(ann);
     ann.script("kill", "3");
     Path site = SHARED.dir().resolve("n3/conf/zeppelin-site.xml");
-    String usual = SHARED.dir().resolveSibling("secret").toString();
-    Files.writeString(site, Files.readString(site).replace(usual, secret(OTHER).toString()));
+    String usual = "(?<=secret.file</name>)\\s*<value>[^<]*";
+    Files.writeString(site, Files.readString(site).replaceFirst(usual, "<value>" + secret(OTHER)));
     ann.script("start", "3");
 
     ann.awaitText(
