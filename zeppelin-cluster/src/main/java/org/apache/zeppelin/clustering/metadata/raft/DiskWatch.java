@@ -75,10 +75,23 @@ final class DiskWatch {
   }
 
   private void check(String content, Path file, DurableFiles files) {
-    Path directory = file.getParent();
-    decision.writeBegins(content, directory.toString());
+    // After any error, also for lack of heap: a write without an end counts as a disk that hangs.
+    try {
+      decision.writeBegins(content, file.getParent().toString());
+      write(file, files);
+    } finally {
+      decision.writeEnds(content);
+      DaemonThreads.offer(
+          timer,
+          () -> DaemonThreads.offer(threads, () -> check(content, file, files)),
+          WRITE_EVERY_MILLIS,
+          TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void write(Path file, DurableFiles files) {
     Operations.Attempt attempt =
-        operations.get().begin(Operations.Kind.STORAGE, directory.toString());
+        operations.get().begin(Operations.Kind.STORAGE, file.getParent().toString());
     // In place, so that the write needs no free space.
     try (FileChannel channel =
         Files.exists(file)
@@ -93,13 +106,6 @@ final class DiskWatch {
       if (!(e instanceof NoSuchFileException) || written.contains(file)) {
         attempt.failed(e);
       }
-    } finally {
-      decision.writeEnds(content);
-      DaemonThreads.offer(
-          timer,
-          () -> DaemonThreads.offer(threads, () -> check(content, file, files)),
-          WRITE_EVERY_MILLIS,
-          TimeUnit.MILLISECONDS);
     }
   }
 
