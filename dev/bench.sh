@@ -275,7 +275,7 @@ if [[ $what == team ]]; then
     fail "cannot compile the library that counts fsyncs: install gcc and libc6-dev"
   option=("$servers" "$windows" "$fsync" "$warm_up")
 elif $tls; then
-  "$root/dev/make-certs.sh" "$dir/certificates" localhost >&2
+  "$root/distribution/bin/make-certs.sh" "$dir/certificates" localhost >&2
   option=("$dir/certificates")
 fi
 [[ -z $processes ]] || option=("$processes")

@@ -474,7 +474,7 @@ prepare_server() {
 # ---- Start of the servers.
 
 # True if the Zeppelin was built with -Pcluster. Its classes then contain the hooks, and its lib the
-# module. A module that dev/install.sh or a user has added needs the agent.
+# module. A module that distribution/bin/install.sh or a user has added needs the agent.
 is_built_in() {
   [[ ! -e $zeppelin/lib/zeppelin-cluster.installed ]] &&
     ! grep -qs 'javaagent.*zeppelin-cluster' "$zeppelin/conf/zeppelin-env.sh" &&
@@ -846,7 +846,7 @@ manage() {
     ((n == last)) || ! answers "$n" || urls+=http://$(address "$n"):$(http_port "$n"),
   done
   urls+=http://$(address "$last"):$(http_port "$last")
-  ZEPPELIN_CLUSTER_URL=$urls "$root/dev/zeppelin-cluster" "$@" >/dev/null
+  ZEPPELIN_CLUSTER_URL=$urls "$root/distribution/bin/zeppelin-cluster" "$@" >/dev/null
 }
 
 # Prints the id of server N in the cluster.

@@ -33,7 +33,7 @@
   </files>
   <fileSets>
     <fileSet>
-      <directory>../dev</directory>
+      <directory>bin</directory>
       <outputDirectory>bin</outputDirectory>
       <includes>
         <include>install.sh</include>
@@ -47,7 +47,7 @@
     </fileSet>
     <fileSet>
       <!-- Functions of these scripts. -->
-      <directory>../dev</directory>
+      <directory>bin</directory>
       <outputDirectory>bin</outputDirectory>
       <includes>
         <include>common.sh</include>

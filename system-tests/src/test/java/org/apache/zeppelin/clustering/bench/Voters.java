@@ -28,8 +28,8 @@ final class Voters implements AutoCloseable {
   private final List<MemberProcess> members = new ArrayList<>();
 
   /**
-   * @param certificates directory that dev/make-certs.sh has created for localhost; empty for a
-   *     cluster without TLS
+   * @param certificates directory that distribution/bin/make-certs.sh has created for localhost;
+   *     empty for a cluster without TLS
    */
   Voters(Path dir, Optional<Path> certificates) throws IOException {
     this.dir = dir;

@@ -94,7 +94,7 @@ public class AdministratorIT extends InstallScripts {
   }
 
   private List<String> checked(String... settings) {
-    List<String> command = command(DEV.resolve("install.sh"), home);
+    List<String> command = command(BIN.resolve("install.sh"), home);
     Stream.of(settings)
         .forEach(
             each ->
@@ -105,7 +105,7 @@ public class AdministratorIT extends InstallScripts {
 
   private List<String> tool(Object... words) {
     List<String> command = command(words);
-    command.add(0, DEV.resolve("zeppelin-cluster").toString());
+    command.add(0, BIN.resolve("zeppelin-cluster").toString());
     return command;
   }
 

@@ -275,7 +275,7 @@ public class BackupCases {
   }
 
   private static String uninstall(Path home, Path export, int status) throws Exception {
-    Path script = InstallScripts.DEV.resolve("uninstall.sh");
+    Path script = InstallScripts.BIN.resolve("uninstall.sh");
     return run(
         new ProcessBuilder(InstallScripts.command(script, "--export", export, home)), status);
   }

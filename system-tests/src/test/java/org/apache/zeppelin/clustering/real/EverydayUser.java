@@ -132,9 +132,9 @@ final class EverydayUser {
     ids.put(name, data.getAsJsonObject(field).get("id").getAsString());
   }
 
-  /** Runs {@code dev/zeppelin-cluster}, which logs in with the password. */
+  /** Runs {@code distribution/bin/zeppelin-cluster}, which logs in with the password. */
   void command(String expected, String... arguments) throws IOException, InterruptedException {
-    Path script = Path.of(System.getProperty("cluster.script")).resolveSibling("zeppelin-cluster");
+    Path script = InstallScripts.BIN.resolve("zeppelin-cluster");
     List<String> command = new ArrayList<>(List.of(script.toString()));
     command.addAll(List.of(arguments));
     command.addAll(List.of("--url", site.url(server), "--login", login.toString()));

@@ -46,7 +46,7 @@ public class HealthIT {
       };
 
   static void certify(Path folder) throws IOException {
-    String script = InstallScripts.DEV.resolve("make-certs.sh").toString();
+    String script = InstallScripts.BIN.resolve("make-certs.sh").toString();
     try {
       Shell.run(script, "--days", "365", folder.toString(), "localhost");
     } catch (InterruptedException e) {

@@ -29,12 +29,13 @@ import org.junit.Rule;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Runs dev/install.sh, which adds the module to a Zeppelin release, and dev/uninstall.sh, which
- * removes it, on the files of a release. Starts no servers.
+ * Runs distribution/bin/install.sh, which adds the module to a Zeppelin release, and
+ * dev/uninstall.sh, which removes it, on the files of a release. Starts no servers.
  */
 public abstract class InstallScripts {
 
   static final Path DEV = Path.of(System.getProperty("cluster.script")).getParent();
+  static final Path BIN = DEV.resolveSibling("distribution/bin");
   static final String AGENT = "-javaagent:";
   static final String USERS_ENV = "export ZEPPELIN_JAVA_OPTS=-Dusers\n";
 
@@ -133,7 +134,7 @@ public abstract class InstallScripts {
   }
 
   static List<String> installing(Path home, Path jar, String... options) {
-    List<String> command = command(DEV.resolve("install.sh"), "--jar", jar, "--no-verify");
+    List<String> command = command(BIN.resolve("install.sh"), "--jar", jar, "--no-verify");
     command.addAll(List.of(options));
     command.add(home.toString());
     return command;
@@ -144,7 +145,7 @@ public abstract class InstallScripts {
   }
 
   String uninstall(String... options) throws Exception {
-    List<String> command = command(DEV.resolve("uninstall.sh"));
+    List<String> command = command(BIN.resolve("uninstall.sh"));
     command.addAll(List.of(options));
     command.add(home.toString());
     return succeed(command);

@@ -111,7 +111,7 @@ public class InterruptedInstallIT extends InstallScripts {
         Map<String, String> before = digest(home);
         install(module("1.0"));
         atCall(n, tool, "kill -KILL $PPID; exit 1");
-        status = run(command(DEV.resolve("uninstall.sh"), home)).status;
+        status = run(command(BIN.resolve("uninstall.sh"), home)).status;
         noShims();
         uninstall();
         assertEquals(tool + n, before, digest(home));

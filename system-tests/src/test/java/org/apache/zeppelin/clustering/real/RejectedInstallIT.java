@@ -17,7 +17,7 @@ public class RejectedInstallIT extends InstallScripts {
   @Test
   public void wrongArgumentsAreRejected() throws Exception {
     String path = home.toString();
-    for (Path script : List.of(DEV.resolve("install.sh"), DEV.resolve("uninstall.sh"))) {
+    for (Path script : List.of(BIN.resolve("install.sh"), BIN.resolve("uninstall.sh"))) {
       refused(command(script), "usage:");
       refused(command(script, "--wrong", path), "'--wrong' is unknown", "--help");
       refused(command(script, "--conf"), "--conf needs a value");
@@ -45,12 +45,12 @@ public class RejectedInstallIT extends InstallScripts {
     refused(
         installing(home, zip("a.jar", "", "hooks/Agent.class")), "zeppelin-cluster-VERSION.jar");
     // A checkout without a build.
-    Path dev = Files.createDirectories(top.resolve("checkout/dev"));
+    Path bin = Files.createDirectories(top.resolve("checkout/distribution/bin"));
     for (String script :
         List.of("install.sh", "installation.sh", "zeppelin-cluster-server.sh", "common.sh")) {
-      Files.copy(DEV.resolve(script), dev.resolve(script));
+      Files.copy(BIN.resolve(script), bin.resolve(script));
     }
-    refused(command("bash", dev.resolve("install.sh"), home), "mvn -DskipTests package");
+    refused(command("bash", bin.resolve("install.sh"), home), "mvn -DskipTests package");
   }
 
   @Test
@@ -58,7 +58,7 @@ public class RejectedInstallIT extends InstallScripts {
     Path there = home.resolve("lib/zeppelin-cluster-1.0.jar");
     Files.copy(module("1.0"), there);
     refused(installing(home, module("1.0")), there.toString(), "built with the module");
-    refused(command(DEV.resolve("uninstall.sh"), home), there.toString(), "by hand");
+    refused(command(BIN.resolve("uninstall.sh"), home), there.toString(), "by hand");
   }
 
   @Test
@@ -66,7 +66,7 @@ public class RejectedInstallIT extends InstallScripts {
     Path java = Files.createDirectories(top.resolve("jdk/bin")).resolve("java");
     environment.put("JAVA_HOME", top.resolve("jdk").toString());
     Path jar = module("1.0");
-    List<String> command = command(DEV.resolve("install.sh"), "--jar", jar, home);
+    List<String> command = command(BIN.resolve("install.sh"), "--jar", jar, home);
     script(java, "#!/bin/sh", "echo \"not with $*\"", "exit 1");
     refused(command, "not with", "-jar " + jar + " verify " + home, "--no-verify");
     script(java, "#!/bin/sh", "echo all is well");
@@ -79,7 +79,7 @@ public class RejectedInstallIT extends InstallScripts {
     Path java = Files.createDirectories(top.resolve("jdk/bin")).resolve("java");
     environment.put("JAVA_HOME", top.resolve("jdk").toString());
     List<String> upgrade =
-        command(DEV.resolve("install.sh"), "--jar", System.getProperty("cluster.jar"), home);
+        command(BIN.resolve("install.sh"), "--jar", System.getProperty("cluster.jar"), home);
     script(java, "#!/bin/sh", "[ \"$3\" != settings ] || { echo the steps; exit 3; }");
     refused(upgrade, "the steps", "nothing was changed");
     // Other problems can come from settings that only the service has.
@@ -93,7 +93,7 @@ public class RejectedInstallIT extends InstallScripts {
     Path conf = Files.createDirectories(top.resolve("etc"));
     Files.writeString(conf.resolve("zeppelin-env.sh"), "JAVA_HOME=$ZEPPELIN_CONF_DIR/../jdk\n");
     List<String> command =
-        command(DEV.resolve("install.sh"), "--jar", module("1.0"), "--conf", conf, home);
+        command(BIN.resolve("install.sh"), "--jar", module("1.0"), "--conf", conf, home);
     script(java, "#!/bin/sh", "echo 'openjdk version \"1.8.0_412\"' >&2");
     refused(command, "needs Java 11 or newer", "is Java 8", conf + "/zeppelin-env.sh");
     script(java, "#!/bin/sh", "echo 'openjdk version \"11.0.1\" 2018-10-16' >&2");
@@ -108,7 +108,7 @@ public class RejectedInstallIT extends InstallScripts {
         "cannot create a mount namespace",
         run("unshare", "-m", "bash", "-c", mounted, home.toString()).status == 0);
     for (List<String> script :
-        List.of(installing(home, module("1.0")), command(DEV.resolve("uninstall.sh"), home))) {
+        List.of(installing(home, module("1.0")), command(BIN.resolve("uninstall.sh"), home))) {
       if (script.get(0).endsWith("uninstall.sh")) {
         install(module("1.0"));
       }

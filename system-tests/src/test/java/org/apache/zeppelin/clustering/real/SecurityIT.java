@@ -87,9 +87,9 @@ public class SecurityIT {
         }
       };
 
-  /** Creates an authority and certificates with {@code dev/make-certs.sh}. */
+  /** Creates an authority and certificates with {@code distribution/bin/make-certs.sh}. */
   static void certify(Path dir, String... hosts) throws IOException {
-    Path script = Path.of(System.getProperty("cluster.script")).resolveSibling("make-certs.sh");
+    Path script = InstallScripts.BIN.resolve("make-certs.sh");
     List<String> command = new ArrayList<>(List.of(script.toString(), dir.toString()));
     command.addAll(Arrays.asList(hosts));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

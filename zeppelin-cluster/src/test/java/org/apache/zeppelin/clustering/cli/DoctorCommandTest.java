@@ -89,7 +89,9 @@ public class DoctorCommandTest extends Terminal {
     Process install =
         new ProcessBuilder(
                 "bash",
-                Path.of(System.getProperty("basedir", "zeppelin-cluster"), "../dev/install.sh")
+                Path.of(
+                        System.getProperty("basedir", "zeppelin-cluster"),
+                        "../distribution/bin/install.sh")
                     .toString(),
                 "--no-verify",
                 "--jar",

@@ -166,7 +166,7 @@ public class PatchesTest {
 
     String ours = "zeppelin-cluster-server.sh";
     assertTrue(texts().get(DESCRIPTOR).contains("<include>" + ours + "</include>"));
-    write("bin/" + ours, Files.readString(ROOT.resolve("dev").resolve(ours)));
+    write("bin/" + ours, Files.readString(ROOT.resolve("distribution/bin").resolve(ours)));
     String options = optionsOf("bin/zeppelin.sh");
     assertTrue(options, options.matches(".*-XX:\\+DisableAttachMechanism .* -Dusers"));
     assertEquals("-Dusers", optionsOf("bin/interpreter.sh"));

@@ -25,7 +25,7 @@ This authority is for tests. In production, use the authority of your organisati
 USAGE
 }
 
-# shellcheck source=dev/common.sh
+# shellcheck source=distribution/bin/common.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 
 days=365

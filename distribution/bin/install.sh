@@ -30,7 +30,7 @@ Behind a firewall, set both ranges, and open them between the servers:
 USAGE
 }
 
-# shellcheck source=dev/installation.sh
+# shellcheck source=distribution/bin/installation.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/installation.sh"
 
 server_script=$(dirname -- "${BASH_SOURCE[0]}")/zeppelin-cluster-server.sh

@@ -11,7 +11,7 @@
 #   conf/zeppelin-env.sh                       file of the user, with one added line
 #   conf/zeppelin-env.sh.before-zeppelin-cluster   backup of the file of the user
 
-# shellcheck source=dev/common.sh
+# shellcheck source=distribution/bin/common.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 
 # With CDPATH, cd prints the new folder.

@@ -20,7 +20,7 @@ for example. The lines of shiro.ini that need the module become comments.
 USAGE
 }
 
-# shellcheck source=dev/installation.sh
+# shellcheck source=distribution/bin/installation.sh
 source "$(dirname -- "${BASH_SOURCE[0]}")/installation.sh"
 
 conf_option=''
