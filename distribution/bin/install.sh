@@ -24,9 +24,7 @@ If the server would not start with the resulting settings, nothing is changed.
   --conf DIR         Zeppelin's conf folder (default: ZEPPELIN_HOME/conf)
   --no-verify        check neither this Zeppelin nor the settings, as for an image of another machine
 
-Zeppelin and its interpreter processes listen on random ports, which the other servers must reach.
-Behind a firewall, set both ranges, and open them between the servers:
-  --set zeppelin.server.rpc.portRange=7001:7001 --set zeppelin.interpreter.rpc.portRange=7002:7199
+In a Zeppelin that was built with -Pcluster, it only stores the settings.
 USAGE
 }
 
@@ -38,6 +36,8 @@ jar=''
 conf_option=''
 conf_variable=${ZEPPELIN_CONF_DIR:-}
 verify=true
+# True for a Zeppelin that was built with this version of the module.
+built_in=false
 set_options=()
 # Settings of Zeppelin from --set-from.
 hidden_options=()
@@ -374,9 +374,11 @@ zeppelin_cluster_options=$(cd -- "${BASH_SOURCE[0]%/*}" && pwd)/zeppelin-cluster
 
 OURS
   sed '1,/^$/d' "$server_script"
+  local agent=" -javaagent:\${ZEPPELIN_HOME:-}/lib/zeppelin-cluster-$version.jar"
+  ! $built_in || agent=''
   cat <<OURS
 
-zeppelin_cluster_agent=" -javaagent:\${ZEPPELIN_HOME:-}/lib/zeppelin-cluster-$version.jar"
+zeppelin_cluster_agent="$agent"
 if [[ -n \${JAVA_OPTS:-} ]]; then
   JAVA_OPTS=\${JAVA_OPTS//"\$zeppelin_cluster_agent"/}
   JAVA_OPTS=\${JAVA_OPTS//" @\$zeppelin_cluster_options"/}
@@ -397,7 +399,7 @@ OURS
 
 # write_marker JAR...: prints the file that lists the installed files.
 write_marker() {
-  printf 'jar=%s\n' "$@"
+  $built_in || printf 'jar=%s\n' "$@"
   case $conf in
     "$home"/*) printf 'conf=%s\n' "${conf#"$home"/}" ;;
     *) printf 'conf=%s\n' "$conf" ;;
@@ -506,9 +508,25 @@ prepare_env() {
   fi
 }
 
-install_module() {
-  local name=zeppelin-cluster-$version.jar previous='' small
+# put_jars NAME
+put_jars() {
+  local small
   small=$(dirname -- "$jar")/${process_jar##*/}
+  cp -- "$jar" "$lib/$1$new"
+  chmod 644 "$lib/$1$new"
+  put "$lib/$1"
+  if [[ -f $small ]]; then
+    cp -- "$small" "$process_jar$new"
+    chmod 644 "$process_jar$new"
+    put "$process_jar"
+  else
+    # The module has the same classes.
+    put_link "$1" "$process_jar"
+  fi
+}
+
+install_module() {
+  local name=zeppelin-cluster-$version.jar previous=''
   trap finish EXIT
   trap 'exit 130' INT TERM HUP
   sweep
@@ -519,8 +537,6 @@ install_module() {
   chmod 644 "$marker$new"
   put "$marker"
 
-  cp -- "$jar" "$lib/$name$new"
-  chmod 644 "$lib/$name$new"
   # Same permissions as the user's file.
   if [[ -e $env ]]; then
     cp -p -- "$env" "$ours$new"
@@ -534,15 +550,7 @@ install_module() {
     prepare_options
     put "$options"
   fi
-  put "$lib/$name"
-  if [[ -f $small ]]; then
-    cp -- "$small" "$process_jar$new"
-    chmod 644 "$process_jar$new"
-    put "$process_jar"
-  else
-    # The module has the same classes.
-    put_link "$name" "$process_jar"
-  fi
+  $built_in || put_jars "$name"
   put "$ours"
   # From here on, Zeppelin uses the module.
   if ! { [[ -f $env ]] && grep -qxF -- "$line" "$env"; }; then
@@ -603,9 +611,11 @@ main() {
   find_version
   check_settings
   foreign=$(foreign_jars)
-  [[ -z $foreign ]] ||
+  [[ $foreign != "$lib/zeppelin-cluster-$version.jar" || ! -f $home/bin/${server_script##*/} ]] ||
+    built_in=true
+  [[ -z $foreign ]] || $built_in ||
     fail "${foreign//$'\n'/ } exists and was not installed by this script. If this Zeppelin was" \
-      "built with the module, no installation is needed. If the file was added by hand, remove it" \
+      "built with the module, use its own zeppelin-cluster/bin/install.sh. If the file was added by hand, remove it" \
       "(nothing was changed)"
   for file in "$marker" "$ours" "$options" "$env" "$lib/zeppelin-cluster-$version.jar"; do
     [[ ! -d $file ]] || fail "$file is a folder, but must be a file: remove it"

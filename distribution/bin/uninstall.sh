@@ -98,8 +98,8 @@ export_data() {
 # Prints where the data of the cluster is, if there is any.
 say_data() {
   local data outdated
-  outdated="Do not delete it, it has the notes. Those in zeppelin.notebook.dir are out of date, and"
-  outdated+=" removed ones would return without their permissions. Before you restart Zeppelin, follow"
+  outdated="Do not delete it, it has the notes. Those in zeppelin.notebook.dir can be out of date, and"
+  outdated+=" lack the newer revisions. Before you restart Zeppelin, follow"
   outdated+=" 'Back to a plain Zeppelin' in docs/installation.md:"
   [[ -n $export_option ]] || outdated+=" 'zeppelin-cluster export' writes the notes with their history, and"
   outdated+=" 'zeppelin-cluster restore' puts the export in place"

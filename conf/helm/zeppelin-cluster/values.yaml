@@ -26,9 +26,13 @@ env: []
 # servers authenticate each other. Empty: the chart creates one, and keeps it in upgrades.
 existingSecret: ""
 
-# Name of a Secret with the key "shiro.ini".
-# Empty: there are no logins, and everybody who reaches a pod can run code in it.
+# Name of a Secret with the key "shiro.ini". Empty: the chart creates the user admin, whose password
+# is in the Secret RELEASE-logins.
 shiroSecret: ""
+
+# true: there are no logins, and everybody who reaches a pod can read all notes and run code.
+# Empty: false, but the chart asks for a value before it gives a running cluster the user admin.
+anonymous: null
 
 # The Service for users.
 service:

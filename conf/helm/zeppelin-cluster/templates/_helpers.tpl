@@ -77,7 +77,7 @@ The drain file is where no paragraph can create it, and where it ends with its c
   "zeppelin.cluster.drain.wait.ms" (mul .Values.drainSeconds 1000)
   "zeppelin.cluster.dir" "/data/server"
   "zeppelin.cluster.backup.dir" (ternary "/backup" "" .Values.backup.enabled)
-  "zeppelin.cluster.backup.interval.ms" (mul .Values.backup.intervalSeconds 1000)
+  "zeppelin.cluster.backup.interval.ms" (ternary (mul .Values.backup.intervalSeconds 1000) 0 .Values.backup.enabled)
   "zeppelin.cluster.backup.kept" .Values.backup.kept
   "zeppelin.notebook.dir" "/data/server/notebook"
   "zeppelin.config.fs.dir" "/data/server/conf"
@@ -89,6 +89,9 @@ The drain file is where no paragraph can create it, and where it ends with its c
   "zeppelin.k8s.service.name" ""
   "zeppelin.k8s.container.image" (.Values.launcher.image | default .Values.image)
 }}
+{{- if .Values.anonymous }}
+{{- $_ := set $own "zeppelin.cluster.anonymous" true }}
+{{- end }}
 {{- if .Values.serviceMonitor.enabled }}
 {{- $_ := set $own "zeppelin.metric.enable.prometheus" true }}
 {{- end }}

@@ -134,7 +134,7 @@ spec:
         - {name: config, mountPath: /var/lib/zeppelin-config}
         - {name: config, mountPath: /opt/zeppelin/conf/zeppelin-site.xml, subPath: zeppelin-site.xml}
         - {name: secret, mountPath: /var/lib/zeppelin-secrets}
-        {{- if .Values.shiroSecret }}
+        {{- if not .Values.anonymous }}
         - {name: shiro, mountPath: /opt/zeppelin/conf/shiro.ini, subPath: shiro.ini}
         {{- end }}
         {{- with .Values.volumeMounts }}
@@ -149,10 +149,10 @@ spec:
         secretName: {{ .Values.existingSecret | default (printf "%s-members" .Release.Name) | quote }}
         # 0440: a server refuses a secret that all users can read.
         defaultMode: 288
-    {{- with .Values.shiroSecret }}
+    {{- if not .Values.anonymous }}
     - name: shiro
       secret:
-        secretName: {{ quote . }}
+        secretName: {{ .Values.shiroSecret | default (printf "%s-logins" .Release.Name) | quote }}
         defaultMode: 288
     {{- end }}
     {{- if and .Values.backup.enabled .Values.backup.existingClaim }}

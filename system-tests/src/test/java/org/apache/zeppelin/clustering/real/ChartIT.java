@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
@@ -10,8 +11,10 @@ import static org.junit.Assume.assumeTrue;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.chaos.Shell;
@@ -55,9 +58,27 @@ public class ChartIT {
   }
 
   @Test
+  public void thereAreLoginsUnlessTheValuesSayAnonymous() throws Exception {
+    String mount = "/opt/zeppelin/conf/shiro.ini";
+    String objects = render("replicas=3");
+    assertTrue(objects, objects.contains(mount) && objects.contains("secretName: \"z-logins\""));
+    assertTrue(
+        secret(objects, "shiro.ini").contains("admin = " + secret(objects, "password") + ","));
+    assertNotEquals(secret(objects, "password"), secret(render("replicas=3"), "password"));
+    assertFalse(render("shiroSecret=own").contains("z-logins"));
+    assertFalse(render("anonymous=true").contains(mount));
+  }
+
+  private static String secret(String objects, String key) {
+    String encoded = objects.replaceFirst("(?s).*\n  " + key + ": \"(.*?)\".*", "$1");
+    return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+  }
+
+  @Test
   public void badValuesAreRefusedByName() {
     Map.of(
             "image=", "Set image to",
+            "anonymous=true,shiroSecret=own", "Remove one of the two",
             "replicas=2", "/replicas",
             "replicas=many", "/replicas",
             "replica=5", "'replica' not allowed",

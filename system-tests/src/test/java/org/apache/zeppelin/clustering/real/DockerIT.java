@@ -216,6 +216,12 @@ public class DockerIT {
             + " -e '/ZEPPELIN_CLUSTER_ADDR/a\\    ZEPPELIN_CLUSTER_INTERPRETER_FOLDERS: none'"
             + " -e 's/^  stop_grace_period.*/&\\n  cpus: 1.5\\n  mem_limit: 4g/' compose.yaml")
         .success();
+    // By accident, without the logins.
+    type("cp -p " + old + "/secret . && docker compose up --build --detach").success();
+    for (int server = 1; server <= SERVERS; server++) {
+      cluster.awaitReadiness(server, 500, "the cluster had logins");
+      assertEquals(503, cluster.call(server, "GET", "/notebook/" + note, null).statusCode());
+    }
     type("old=" + old + "\n" + page.blocks("Upgrade").get(0)).success();
     awaitAll(ann);
     RealCluster bob = cluster.as(SERVERS, "bob", "autumn");

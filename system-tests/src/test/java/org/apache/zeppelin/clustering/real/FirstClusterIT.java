@@ -21,10 +21,15 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-/** Forms clusters with init and join, on machines with systemd and Debian's /etc/hosts. */
+/**
+ * Forms clusters with init and join, on machines with systemd and Debian's /etc/hosts. {@code
+ * -Dcluster.zeppelin} can also name a distribution that was built with -Pcluster.
+ */
 public class FirstClusterIT {
 
   private static final String INIT = "zeppelin-cluster init /opt/zeppelin --url http://proxy";
+  private static final boolean BUILT_IN =
+      Files.exists(Path.of(System.getProperty("cluster.zeppelin", "none"), "bin/zeppelin-cluster"));
   private static final String TOKEN = "token.*:\n +(\\S+)";
   private static final String WITHOUT_LOGIN = "unset ZEPPELIN_CLUSTER_LOGIN; ";
   private static final String AS_ROOT = "(install|find|usermod) .*";
@@ -103,6 +108,16 @@ public class FirstClusterIT {
     }
   }
 
+  private void unpack() throws Exception {
+    if (BUILT_IN) {
+      site.onEach(
+          Site.SERVERS,
+          host -> site.run(host + "#", "ln -s /opt/zeppelin/bin/zeppelin-cluster /opt/bin/"));
+    } else {
+      type("unpack-the-module");
+    }
+  }
+
   private static String found(String pattern, String text) {
     Matcher match = Pattern.compile(pattern).matcher(text);
     assertTrue(text, match.find());
@@ -122,6 +137,10 @@ public class FirstClusterIT {
     site.run(
         "host1#",
         "install -d -o zeppelin /data; echo 1000 >/data/total; echo 10 >/home/zeppelin/more");
+    site.run(
+        "host1#",
+        "set -e; ip link add docker0 up type bridge; ip address add 198.19.0.1/24 dev docker0;"
+            + " ip route add default dev eth0");
     Logins.write(site.shared("shiro.ini"));
     site.run(
         "host1$",
@@ -137,16 +156,29 @@ public class FirstClusterIT {
     String total = owner.run(1, sales, paragraph).success();
     assertHas(total, "100010");
 
-    type("unpack-the-module");
+    unpack();
     String question = refused("host1#", INIT);
     assertHas(owner.raw(1, "/notebook/" + sales), "100010");
     assertHas(found("missing or different: (.*)", question), "TZ");
-    String answer = " " + lines(question, "--set .*", " ");
-    assertHas(answer, "home=/home/zeppelin", "folders=/data");
+    assertHas(lines(question, "--set .*", " "), "home=/home/zeppelin", "folders=/data");
     site.run("host1$", DAEMON + " stop >/dev/null 2>&1");
     site.run("host1#", "set -e\n" + lines(question, AS_ROOT, "\n"));
     List<Manual.Command> forming = commands("form-the-cluster");
-    token = found(TOKEN, typeWith(forming.get(0), answer));
+    // At a terminal: the home, Enter for the proposed folders, a slip, and the same files.
+    String dialogue =
+        site.run(
+            "host1#",
+            ("script -qec '"
+                    + forming.get(0).text
+                    + " --set zeppelin.cluster.backup.interval.ms=20s'")
+                + " /dev/null <<<$'/home/zeppelin\\n\\nperhaps\\nno'");
+    System.out.print(dialogue);
+    assertHas(dialogue, "[/data]", "Do all machines have");
+    token = found(TOKEN, dialogue.replace("\r", ""));
+    assertHas(site.run("host1$", "zeppelin-cluster homes"), "host1");
+    assertHas(
+        site.run("host1$", "grep -ah 'Event server announced' /opt/zeppelin/logs/*.log"),
+        site.cluster.host(1));
     // The other machines have neither the folder nor another home for the account.
     String remedy = refused("host2#", forming.get(1).text + " <<<" + token);
     for (Manual.Command join : forming.subList(1, forming.size())) {
@@ -168,6 +200,16 @@ public class FirstClusterIT {
     RealCluster eve = site.at("host3", 8080).as(1, "eve", "winter");
     assertEquals(403, eve.call(1, "GET", "/notebook/" + sales, null).statusCode());
 
+    site.run(
+        "host1$",
+        WITHOUT_LOGIN + balancer.get(0).text.replace("haproxy", "nginx") + "; cp *.cfg /shared");
+    if (Files.exists(Path.of("/usr/sbin/nginx"))) {
+      site.run(
+          "admin#",
+          "mount -t tmpfs none /var/lib; mkdir /var/lib/nginx; mkdir -p /var/log/nginx; nginx -t -c /shared/zeppelin.cfg");
+    }
+    assertSafeDefaults(bob, sales);
+
     List<Manual.Command> crash = commands("kill-a-server");
     site.type(crash.get(0));
     bob.awaitText("a run", () -> bob.run(1, sales, paragraph).text, "100010");
@@ -180,6 +222,31 @@ public class FirstClusterIT {
     assertHas(site.run("host3#", "systemctl cat zeppelin"), "drain --wait --local /opt/zeppelin");
     assertLacks(
         site.run("host3#", "find /opt/zeppelin/conf /opt/zeppelin/cluster -user root"), "/");
+  }
+
+  private void assertSafeDefaults(RealCluster bob, String sales) throws Exception {
+    for (String host : Site.SERVERS) {
+      assertHas(site.run(host + "#", "ss -Hltn sport 7001"), "LISTEN");
+    }
+    RealCluster ann = site.at("host2", 8080).as(1, "ann", "spring");
+    int port = ann.process(1, "sample").get("port").getAsInt();
+    assertTrue("port " + port, port > 7001 && port <= 7199);
+
+    String later = bob.note(1, "Later", "%md after the import");
+    // The purge spares this test the minute for which the files wait after a change.
+    bob.delete(1, "/cluster/history/" + later + "/all");
+    String search =
+        "cd /opt/zeppelin; grep -rl 'after the import' notebook cluster/backups || true";
+    for (String host : List.of("host1", "host3")) {
+      bob.await(
+          "the note in the files of " + host,
+          180,
+          2_000,
+          () -> site.run(host + "$", search),
+          found -> found.contains("cluster/backups/") && found.matches("(?s)notebook/Later_.*"));
+    }
+    site.run("host1$", "test -f /opt/zeppelin/notebook/.before-cluster/Sales_" + sales + ".zpln");
+    assertLacks(bob.run(1, "%sample sh " + search + " 2>&1").success(), later);
   }
 
   private String typeWith(Manual.Command command, String input) throws Exception {
@@ -195,13 +262,14 @@ public class FirstClusterIT {
 
   @Test
   public void zeppelinsUserBeginsWithAnEmptyServerAndReplacesAMachine() throws Exception {
-    type("unpack-the-module");
+    unpack();
     site.onEach(Site.SERVERS, host -> site.run(host + "#", "chown root /var/lib/zeppelin-secrets"));
     site.run("host1$", "printf '[urls]\\n/** = anon\\n' >/opt/zeppelin/conf/shiro.ini");
     assertHas(refused("host1$", INIT), "--anonymous");
     site.run("host1$", "rm /opt/zeppelin/conf/shiro.ini");
 
-    String printed = site.run("host1$", INIT);
+    assertHas(refused("host1$", INIT.replaceFirst(" --url.*", "")), "--url");
+    String printed = site.run("host1$", INIT + " --same-files");
     System.out.print(printed);
     String password = found("password: (\\S+)", printed);
     token = found(TOKEN, printed);
@@ -209,6 +277,10 @@ public class FirstClusterIT {
     RealCluster first = site.at("host1", 8080);
     assertLacks(first.call(1, "GET", "/notebook", null).body(), "\"OK\"");
     String note = first.as(1, "admin", password).note(1, "first", "%md kept");
+    String read = "%sample sh cat /opt/zeppelin/.secrets/* 2>&1; echo read";
+    String seen = first.as(1, "admin", password).run(1, read).success();
+    assertTrue(seen, seen.contains("read") && !seen.contains(token));
+    assertHas(site.run("host1$", "cat /opt/zeppelin/.secrets/*"), token);
     String pid = site.run("host1$", PID);
     assertHas(site.run("host1$", INIT), "running already", token);
     assertEquals(pid, site.run("host1$", PID));
@@ -249,7 +321,8 @@ public class FirstClusterIT {
         "set -e; kill -KILL $("
             + PID
             + "); cd /opt/zeppelin;"
-            + " rm -r cluster conf lib/zeppelin-cluster*; mv ~/unpacked conf");
+            + (" rm -r cluster conf lib/zeppelin-cluster" + (BUILT_IN ? ".installed" : "*"))
+            + "; mv ~/unpacked conf");
     assertHas(refused("host3$", INIT), "use 'join'");
     site.run("host3$", "rm -r /opt/zeppelin/.secrets");
     RealCluster admin = first.as(1, "admin", password);

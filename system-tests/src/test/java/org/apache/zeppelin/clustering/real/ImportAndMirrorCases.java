@@ -324,6 +324,18 @@ public class ImportAndMirrorCases {
   }
 
   @Test
+  public void aJobThatReadsTheFormerDirectoryGetsThePresentNotes() throws Exception {
+    String id = bob.note(2, "job/Sales", "%md of today");
+    Path file = RealCluster.notebook(SHARED.dir()).resolve("job/Sales_" + id + ".zpln");
+    // A purge spares this test the minute for which the files wait after a change.
+    bob.delete(2, "/cluster/history/" + id + "/all");
+    awaitText(() -> Files.exists(file) ? Files.readString(file) : "", "of today");
+    bob.delete(2, "/notebook/" + id);
+    cluster.await("the removal", () -> Files.exists(file), exists -> !exists);
+    assertFalse(ann.get(2, "/cluster/status").toString().contains(id));
+  }
+
+  @Test
   public void aFileInTheFormerDirectoryGivesAWarning() throws Exception {
     assertFalse(ann.get(2, "/cluster/status").toString().contains("zeppelin-cluster import"));
     Files.writeString(SHARED.dir().resolve("n1/notebook/late_2LATE0001.zpln"), note("A", "late"));

@@ -126,6 +126,31 @@ public class KubernetesIT {
   }
 
   @Test
+  public void withoutAFileOfLoginsThereIsAnAdministratorWhosePasswordStays() throws Exception {
+    purge();
+    try {
+      String said = node.type("helm install zeppelin " + CHART + " --set image=$IMAGE");
+      String print = said.lines().filter(line -> line.contains("kubectl")).findFirst().get();
+      String password = node.type(print);
+      node.awaitReady(3);
+      ZeppelinClient nobody = node.client("");
+      assertNotEquals(200, nobody.call(1, "GET", "/notebook", null).statusCode());
+      String login =
+          "kubectl exec zeppelin-1 -- wget --no-proxy -qO- localhost:8080/api/login"
+              + " --post-data 'userName=admin&password=";
+      assertHas(node.type(login + password + "'"), "\"principal\":\"admin\"");
+      assertNotEquals(0, node.rig.attempt(login + "wrong'").status);
+      node.type(UPGRADE);
+      assertEquals(password, node.type(print));
+
+      node.type("kubectl delete secret zeppelin-logins");
+      assertHas(node.rig.attempt(UPGRADE).output, "Choose the logins");
+    } finally {
+      purge();
+    }
+  }
+
+  @Test
   public void aParagraphIsConfined() throws Exception {
     requireInstallation();
     String secret = node.type("kubectl exec zeppelin-0 -- cat /var/lib/zeppelin-secrets/secret");

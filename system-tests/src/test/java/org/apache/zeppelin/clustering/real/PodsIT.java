@@ -77,7 +77,7 @@ public class PodsIT {
     node = new KubernetesNode();
     user = node.client("");
     node.writeValues(
-        Map.of("launcher", Map.of("enabled", true, "image", PLAIN_IMAGE)),
+        Map.of("anonymous", true, "launcher", Map.of("enabled", true, "image", PLAIN_IMAGE)),
         Unusual.LONG_ELECTIONS,
         Unusual.NO_WARMING,
         Unusual.FIXED_OWNERS);

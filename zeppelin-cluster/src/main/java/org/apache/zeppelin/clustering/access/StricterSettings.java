@@ -38,21 +38,27 @@ public final class StricterSettings {
   public static final String OWNER_ROLE = "zeppelin.notebook.default.owner.username";
   public static final String CRON_FOLDERS = "zeppelin.notebook.cron.folders";
 
-  /** Its value is {@link #PRESENT}, or missing. */
+  /**
+   * Its value is {@link #PRESENT}, or missing. A server that had the file commits {@link #LOST}.
+   */
   public static final String LOGINS = "conf/shiro.ini";
 
   public static final String PRESENT = "present";
   public static final String REMEDY = "Set the same value on all servers, and restart them";
 
+  private static final String LOST = "lost";
   private static final String FILE = "differing-rights.txt";
 
   private final Metadata metadata;
   private final Map<String, String> own;
+  private final boolean anonymous;
 
   /**
    * @param own this server's values for the constants of this class, and for the admin role
+   * @param anonymous whether the administrator has given up the logins that this server had
    */
-  public StricterSettings(Metadata metadata, Map<String, String> own) {
+  public StricterSettings(Metadata metadata, Map<String, String> own, boolean anonymous) {
+    this.anonymous = anonymous;
     this.metadata = metadata;
     this.own = Map.copyOf(own);
   }
@@ -93,11 +99,32 @@ public final class StricterSettings {
 
   /** Why this server must serve nobody; empty if it may. The text names no other server. */
   public Optional<String> missingLogins() {
-    return !own.get(LOGINS).equals(PRESENT) && values(LOGINS).contains(PRESENT)
-        ? Optional.of(
-            "This server has no conf/shiro.ini, but other servers require a login. Copy the file to"
-                + " this server, and restart it")
-        : Optional.empty();
+    if (own.get(LOGINS).equals(PRESENT)) {
+      return Optional.empty();
+    }
+    Set<String> all = values(LOGINS);
+    if (all.contains(PRESENT)) {
+      return Optional.of(
+          "This server has no conf/shiro.ini, but other servers require a login. Copy the file to"
+              + " this server, and restart it");
+    }
+    return Optional.of(
+            "This server has no conf/shiro.ini, but the cluster had logins. Put the file back, and"
+                + " restart the server. To open all notes to everybody instead, set "
+                + Settings.ANONYMOUS
+                + "=true on all servers")
+        .filter(any -> all.contains(LOST) || hasLostLogins());
+  }
+
+  private boolean hasLostLogins() {
+    return !anonymous
+        && !PRESENT.equals(own.get(LOGINS))
+        && metadata
+            .local()
+            .value(Schema.RIGHT_SETTINGS, metadata.serverId())
+            .map(former -> former.getSettings().get(LOGINS))
+            .filter(Set.of(PRESENT, LOST)::contains)
+            .isPresent();
   }
 
   /**
@@ -144,6 +171,9 @@ public final class StricterSettings {
     }
     List<Command> commands = new ArrayList<>();
     RightSettingsEntry entry = new RightSettingsEntry(new TreeMap<>(own));
+    if (hasLostLogins()) {
+      entry.putToSettings(LOGINS, LOST);
+    }
     if (view.value(Schema.RIGHT_SETTINGS, metadata.serverId()).filter(entry::equals).isEmpty()) {
       commands.add(Schema.RIGHT_SETTINGS.put(metadata.serverId(), entry));
     }

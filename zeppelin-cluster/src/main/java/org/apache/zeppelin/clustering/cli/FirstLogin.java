@@ -55,6 +55,7 @@ final class FirstLogin {
         "/api/interpreter/setting/restart/** = authc",
         "/api/interpreter/** = authc, roles[admin]",
         "/api/notebook-repositories/** = authc, roles[admin]",
+        "/api/configurations/client = anon",
         "/api/configurations/** = authc, roles[admin]",
         "/api/admin/** = authc, roles[admin]",
         "/** = authc",

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import picocli.CommandLine.Command;
@@ -27,24 +29,36 @@ import picocli.CommandLine.Parameters;
       "Turns the Zeppelin on this machine into a cluster of one server, with its notes and logins.",
       "Checks the machine, creates the secret, installs the module, and restarts Zeppelin: as root"
           + " with systemd, and otherwise with its daemon script. A Zeppelin without logins gets"
-          + " the user admin. If a check fails, nothing is changed. The command can be repeated."
+          + " the user admin. If a check fails, nothing is changed. The command can be repeated.",
+      "At a terminal, it asks which folders the notes use. Otherwise it stops, and proposes the"
+          + " options --set for them."
     })
 final class InitCommand extends SetupCommand {
+
+  private static final String HOME = Settings.INTERPRETER_HOME.key();
+  private static final String FOLDERS = Settings.INTERPRETER_FOLDERS.key();
 
   @Parameters(paramLabel = "ZEPPELIN_HOME", description = "directory of Zeppelin")
   private Path home;
 
   @Option(
       names = "--url",
-      required = true,
       paramLabel = "URL",
-      description = "the address that users will open, such as that of the load balancer")
-  private String url;
+      description =
+          "the address that users will open, such as that of the load balancer (default: ask)")
+  private String url = "";
 
   @Option(
       names = "--anonymous",
       description = "need no logins, so that everybody who reaches the cluster can run code")
   private boolean anonymous;
+
+  @Option(
+      names = "--same-files",
+      description =
+          "all machines have the files and packages that the notes use, so the work need not stay on"
+              + " this one (default: ask, or no)")
+  private boolean sameFiles;
 
   @Override
   Path home() {
@@ -53,13 +67,59 @@ final class InitCommand extends SetupCommand {
 
   @Override
   List<String> arguments() {
-    return List.of("init", home().toString(), "--url=" + url, "--anonymous=" + anonymous);
+    return List.of(
+        "init",
+        home().toString(),
+        "--url=" + url,
+        "--anonymous=" + anonymous,
+        "--same-files=" + sameFiles);
   }
 
   @Override
-  String readInput() throws CommandException {
+  String readInput() throws CommandException, IOException, InterruptedException {
+    if (url.isEmpty()) {
+      url =
+          Questions.text(
+                  "Which address will your users open, such as https://zeppelin.example.org?", "")
+              .orElseThrow(
+                  () ->
+                      new CommandException(
+                          ExitStatus.USAGE, "Give the address that users will open with --url"));
+    }
     origin();
+    if (Questions.arePossible() && (setting(HOME).isEmpty() || setting(FOLDERS).isEmpty())) {
+      askAboutFiles(proposal());
+    }
     return "";
+  }
+
+  private void askAboutFiles(List<String> proposal) {
+    if (proposal.isEmpty()) {
+      return;
+    }
+    // Without logins, paragraphs reach all files of the account.
+    if (!anonymous) {
+      say("With logins, paragraphs reach only the folders that you name.");
+      proposal.forEach(this::say);
+      ask(HOME, "Which folder is the home of paragraphs, with their relative paths?", proposal);
+      ask(FOLDERS, "Which other folders do your notes use, separated by commas?", proposal);
+    }
+    sameFiles =
+        sameFiles
+            || Questions.confirms("Do all machines have the files and packages of your notes?");
+  }
+
+  private void ask(String key, String question, List<String> proposal) {
+    String option = "  --set " + key + "=";
+    String proposed =
+        proposal.stream()
+            .filter(line -> line.matches(Pattern.quote(option) + "(/.*|none)"))
+            .map(line -> line.substring(option.length()))
+            .findFirst()
+            .orElse("");
+    if (setting(key).isEmpty()) {
+      Questions.text(question, proposed).ifPresent(value -> answer(key, value));
+    }
   }
 
   /** As a browser sends it. */
@@ -108,15 +168,6 @@ final class InitCommand extends SetupCommand {
     if (!origins.contains("*")) {
       set(options, "zeppelin.server.allowed.origins", String.join(",", origins));
     }
-    if (zeppelin.get("eventPorts").text().equals(":")) {
-      if (setting("zeppelin.server.rpc.portRange").isEmpty()) {
-        requireFree("localhost", 7001);
-      }
-      set(options, "zeppelin.server.rpc.portRange", "7001:7001");
-    }
-    if (zeppelin.get("processPorts").text().equals(":")) {
-      set(options, "zeppelin.interpreter.rpc.portRange", "7002:7199");
-    }
     if (zeppelin.get("open").isTrue() && !anonymous) {
       addLogins(setup);
     }
@@ -142,14 +193,13 @@ final class InitCommand extends SetupCommand {
   void finish(Json zeppelin) throws CommandException, IOException, InterruptedException {
     try (LocalConnection server = LocalConnection.open(new ZeppelinJvm(home()))) {
       await(() -> obstacleOf(zeppelin, server.inspect("servers").get("body").items()));
+      if (sameFiles) {
+        server.administer("DELETE homes");
+      }
     }
     String id = zeppelin.get("id").text();
     String member = id.equals(withPort(Membership.host(id))) ? Membership.host(id) : id;
-    say(
-        id
-            + " serves users on port "
-            + zeppelin.get("port").text()
-            + ". Its directory notebook is no longer updated, so set up backups.");
+    say(id + " serves users on port " + zeppelin.get("port").text() + ".");
     say("Run this on each other machine:");
     say("  zeppelin-cluster join " + member + " " + home());
     say("It asks for this token. Whoever has the token can read all notes:");

@@ -8,11 +8,14 @@ import java.net.URI;
 import java.util.List;
 import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
+import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
 import org.apache.zeppelin.clustering.zeppelin.doctor.ServiceRelay;
 
 /** Asks the server on this machine through a {@link ServiceRelay}. Not thread safe. */
 final class LocalConnection implements AutoCloseable {
+
+  private static final int CALL_SECONDS = 60;
 
   private final RelayJvm relay;
   private final Json server;
@@ -54,6 +57,16 @@ final class LocalConnection implements AutoCloseable {
     return client.through(
         (method, path, body, timeout) ->
             relay.ask(String.join(" ", method, path, Long.toString(timeout.toSeconds()), body)));
+  }
+
+  /**
+   * @param call the method and the path of a short call without a body
+   */
+  void administer(String call) throws CommandException {
+    Json answer = relay.ask(call + " " + CALL_SECONDS + " ");
+    if (!answer.get("status").text().equals("OK")) {
+      throw new CommandException(ExitStatus.REFUSED, answer.get("message").text());
+    }
   }
 
   Json inspect(String path) throws CommandException {

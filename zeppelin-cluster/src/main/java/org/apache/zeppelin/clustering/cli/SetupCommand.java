@@ -13,12 +13,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
 import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.doctor.SetupRelay;
 import picocli.CommandLine.Option;
 
 /**
@@ -45,6 +48,8 @@ abstract class SetupCommand extends Subcommand {
   private static final String STEP = "ZEPPELIN_SETUP_STEP";
 
   private enum Step {
+    /** Prints the {@link #proposal}. */
+    PROPOSE,
     CONFIGURE,
     /** The web port is that of a service, which root stops next. */
     CONFIGURE_BESIDE_SERVICE,
@@ -78,8 +83,8 @@ abstract class SetupCommand extends Subcommand {
   /** The command with its own options, for another process. */
   abstract List<String> arguments();
 
-  /** Returns a secret that {@link #configure} needs. */
-  abstract String readInput() throws CommandException, IOException;
+  /** Asks what the options leave open. Returns a secret that {@link #configure} needs. */
+  abstract String readInput() throws CommandException, IOException, InterruptedException;
 
   /**
    * Checks this Zeppelin and writes its files.
@@ -138,17 +143,7 @@ abstract class SetupCommand extends Subcommand {
     if (newFolder) {
       ServerControl.run(home(), List.of("install", "-dm700", "-o", user(), SECRETS.toString()));
     }
-    List<String> command = new ArrayList<>(List.of("env", STEP + "=" + next));
-    command.add(Archive.file("bin/zeppelin-cluster").toString());
-    command.addAll(arguments());
-    command.add("--host=" + host);
-    settings.forEach(setting -> command.add("--set=" + setting));
-    Process process =
-        new ProcessBuilder(server.asUser(command))
-            .directory(home().toFile())
-            .inheritIO()
-            .redirectInput(ProcessBuilder.Redirect.PIPE)
-            .start();
+    Process process = asUser(server, next).redirectOutput(ProcessBuilder.Redirect.INHERIT).start();
     try (OutputStream in = process.getOutputStream()) {
       in.write(input.getBytes(StandardCharsets.UTF_8));
     }
@@ -160,9 +155,37 @@ abstract class SetupCommand extends Subcommand {
     return status;
   }
 
+  private ProcessBuilder asUser(ServerControl server, Step step) throws IOException {
+    List<String> command = new ArrayList<>(List.of("env", STEP + "=" + step));
+    command.add(Archive.file("bin/zeppelin-cluster").toString());
+    command.addAll(arguments());
+    command.add("--host=" + host);
+    settings.forEach(setting -> command.add("--set=" + setting));
+    return new ProcessBuilder(server.asUser(command))
+        .directory(home().toFile())
+        .redirectError(ProcessBuilder.Redirect.INHERIT);
+  }
+
+  /** What doctor proposes for the folders of paragraphs; no lines if there is nothing to choose. */
+  final List<String> proposal() throws CommandException, IOException, InterruptedException {
+    Process process = asUser(new ServerControl(home(), user()), Step.PROPOSE).start();
+    process.getOutputStream().close();
+    String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != ExitStatus.OK) {
+      throw new CommandException(ExitStatus.PROBLEM, "Nothing was changed: see above");
+    }
+    return printed.lines().map(Words::printable).collect(Collectors.toList());
+  }
+
   private int run(Step next, String input)
       throws CommandException, IOException, InterruptedException {
     ZeppelinJvm jvm = new ZeppelinJvm(home());
+    if (next == Step.PROPOSE) {
+      try (RelayJvm relay = RelayJvm.setup(jvm, SetupRelay.PROPOSE)) {
+        relay.greeting().get("lines").items().forEach(line -> say(line.text()));
+      }
+      return ExitStatus.OK;
+    }
     Json zeppelin;
     try (RelayJvm relay = RelayJvm.setup(jvm)) {
       zeppelin = relay.greeting();
@@ -220,7 +243,7 @@ abstract class SetupCommand extends Subcommand {
     return ExitStatus.OK;
   }
 
-  static void requireFree(String address, int port) throws CommandException {
+  private static void requireFree(String address, int port) throws CommandException {
     if (listens(address, port)) {
       throw new CommandException(
           ExitStatus.PROBLEM,
@@ -248,6 +271,11 @@ abstract class SetupCommand extends Subcommand {
         .filter(setting -> setting.startsWith(key + "="))
         .map(setting -> setting.substring(key.length() + 1))
         .reduce((first, second) -> second);
+  }
+
+  /** As if the administrator had given a {@code --set}. */
+  final void answer(String key, String value) {
+    settings.add(key + "=" + value);
   }
 
   /** Adds an option for install.sh, unless the administrator has given this setting. */

@@ -87,7 +87,8 @@ public final class Settings {
           .perServer("zeppelin.cluster.backup.dir", Types.PATH.optional(), "")
           .text(
               "The directory to which this server writes scheduled backups, relative to"
-                  + " Zeppelin's home. Use another disk. If empty, there are none.");
+                  + " Zeppelin's home. Use another disk. If empty, they go to the folder backups in"
+                  + " zeppelin.cluster.dir, and take at most half of the room on that disk.");
 
   public static final Setting<String> ADMIN_ROLE =
       COMMON
@@ -268,6 +269,13 @@ public final class Settings {
               "true: the server starts without a secret or certificates even if other"
                   + " machines can reach its ports. Everybody who can reach these ports can then"
                   + " run code on the server.");
+
+  public static final Setting<Boolean> ANONYMOUS =
+      SECURITY
+          .perServer("zeppelin.cluster.anonymous", Types.FLAG, "false")
+          .text(
+              "true: the server serves users without conf/shiro.ini although it had that file."
+                  + " Once all servers do, everybody can read all notes and run code.");
 
   public static final Setting<Boolean> INTERPRETER_CONFINE =
       SECURITY
@@ -605,8 +613,8 @@ public final class Settings {
 
   public static final Setting<Long> BACKUP_INTERVAL_MS =
       NOTES
-          .perServer("zeppelin.cluster.backup.interval.ms", Types.millis(1_000), "1d")
-          .text("Time between scheduled backups.");
+          .perServer("zeppelin.cluster.backup.interval.ms", Types.millis(0), "1d")
+          .text("Time between scheduled backups, at least 1s. 0: this server writes none.");
 
   public static final Setting<Integer> BACKUP_KEPT =
       NOTES

@@ -5,18 +5,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Reports notes that appear or change in Zeppelin's directory after the cluster has imported it.
- * Each change is reported once, also if it was made while the server was stopped. For one thread.
+ * Each change is reported once, also if it was made while the server was stopped. A file stays in
+ * its place while the report names it. For one thread.
  */
 public final class FormerDirectory {
 
@@ -29,6 +30,7 @@ public final class FormerDirectory {
   private final Path marker;
   private final OriginalFiles files;
   private final InstallReport report;
+  private final NotebookUpdates updates;
 
   /** Ids of the notes that the import reads again at this start, so that a repair is no news. */
   private Set<String> retried = Set.of();
@@ -41,7 +43,9 @@ public final class FormerDirectory {
    * @param marker the file in the directory that was written before its import
    * @param files keep the list of the notes that were seen
    */
-  public FormerDirectory(Path marker, OriginalFiles files, InstallReport report) {
+  public FormerDirectory(
+      Path marker, OriginalFiles files, InstallReport report, NotebookUpdates updates) {
+    this.updates = updates;
     this.directory = marker.getParent();
     this.marker = marker;
     this.files = files;
@@ -64,34 +68,30 @@ public final class FormerDirectory {
       return;
     }
     try {
-      compare(".former-notes-" + storeId);
+      pauses =
+          updates.review(foreign -> compare(".former-notes-" + storeId, foreign))
+              / FILES_PER_PERIOD;
     } catch (IOException e) {
       LOGGER.debug("Former directory of notes not checked directory={}", directory, e);
     }
   }
 
-  private void compare(String list) throws IOException {
+  /** Returns the files that are neither in the report nor wait for their repair. */
+  private Set<Path> compare(String list, Map<Path, Long> foreign) throws IOException {
     boolean first = !Files.exists(files.file(list));
     Set<String> seen = first ? Set.of() : Set.copyOf(Files.readAllLines(files.file(list)));
     long importMillis =
         Files.exists(marker) ? Files.getLastModifiedTime(marker).toMillis() : Long.MAX_VALUE;
     Set<String> present = new TreeSet<>();
     List<String> findings = new ArrayList<>();
-    NotebookDirectory notes = new NotebookDirectory(directory);
-    Map<String, String> repaired = notes.byId();
-    repaired.keySet().removeIf(noteId -> !retried.contains(NotebookDirectory.storedId(noteId)));
-    for (Path name : notes.all()) {
+    for (Path name : new TreeSet<>(foreign.keySet())) {
       Path file = directory.resolve(name);
-      if (!Files.isRegularFile(file)) {
-        continue;
-      }
-      BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-      long millis = attributes.lastModifiedTime().toMillis();
+      long millis = foreign.get(name);
       // Programs such as rsync keep the old time of a file, so the marker alone is not enough.
-      String state = millis + " " + attributes.size() + " " + file.toUri().getRawPath();
+      String state = millis + " " + Files.size(file) + " " + file.toUri().getRawPath();
       present.add(state);
       if ((first ? millis > importMillis : !seen.contains(state))
-          && !repaired.containsValue(name.toString())) {
+          && !retried.contains(NotebookUpdates.id(name))) {
         findings.add(
             file
                 + " is new or has changed, but the cluster does not read this directory. To replace"
@@ -105,6 +105,11 @@ public final class FormerDirectory {
       files.write(list, String.join("\n", present).getBytes(StandardCharsets.UTF_8));
     }
     retried = Set.of();
-    pauses = present.size() / FILES_PER_PERIOD;
+    String reported = String.join("\n", report.lines());
+    Set<String> waiting = report.leftBehind();
+    return foreign.keySet().stream()
+        .filter(name -> !waiting.contains(NotebookUpdates.id(name)))
+        .filter(name -> !reported.contains(PublishedLines.line(name.toString())))
+        .collect(Collectors.toSet());
   }
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
@@ -100,6 +101,11 @@ public final class NotebookDirectory {
   /** The names of all files by note id. */
   public Map<String, List<String>> names() {
     return Collections.unmodifiableMap(notes);
+  }
+
+  /** Whether it has other notes than those whose paths pass the test. */
+  public boolean hasMoreThan(Predicate<String> paths) {
+    return !byId().values().stream().map(NotebookDirectory::notePath).allMatch(paths);
   }
 
   /** The name of one file for each note id. */

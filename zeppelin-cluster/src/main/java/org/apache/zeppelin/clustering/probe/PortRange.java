@@ -13,11 +13,11 @@ public final class PortRange {
 
   /** The remedy for a blocked port of these ranges, without a full stop. */
   public static final String OPEN =
-      "Set "
+      "Open the ranges of "
           + EVENTS
           + " and "
           + PROCESSES
-          + " on all servers, and open both ranges between their machines";
+          + " between the machines of the servers, by default the ports 7001 to 7199";
 
   private static final Pattern FORM = Pattern.compile("([0-9]{1,5}):([0-9]{1,5})");
   private static final int HIGHEST = 65_535;

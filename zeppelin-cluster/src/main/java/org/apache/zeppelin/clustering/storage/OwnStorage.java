@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.content.Retention;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.install.NotebookUpdates;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -45,6 +46,7 @@ import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
+import org.apache.zeppelin.clustering.storage.transfer.BackupRoom;
 import org.apache.zeppelin.clustering.storage.transfer.BackupSchedule;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 import org.apache.zeppelin.clustering.storage.transfer.ExportDirectory;
@@ -218,13 +220,10 @@ public final class OwnStorage implements AutoCloseable {
                         System::nanoTime,
                         System::currentTimeMillis));
     this.backup =
-        new NoteBackup(
-            source, names, settings.get(Settings.NOTES_FREE_MIN_BYTES), System::currentTimeMillis);
+        new NoteBackup(source, names, new BackupRoom(settings)::reserve, System::currentTimeMillis);
     this.schedule =
-        settings
-            .get(Settings.BACKUP_DIR)
-            .map(
-                any -> new BackupSchedule(settings, this::backupFolder, System::currentTimeMillis));
+        Optional.of(new BackupSchedule(settings, this::backupFolder, System::currentTimeMillis))
+            .filter(any -> settings.get(Settings.BACKUP_INTERVAL_MS) > 0);
   }
 
   /**
@@ -528,7 +527,7 @@ public final class OwnStorage implements AutoCloseable {
     return backup.progress();
   }
 
-  /** Starts the scheduled backups, if the settings name a directory, and publishes their state. */
+  /** Starts the scheduled backups, unless they are switched off, and publishes their state. */
   public void startBackups(BackupSchedule.Writer backups) {
     BackupSchedule.Writer writer =
         directory -> {
@@ -550,7 +549,9 @@ public final class OwnStorage implements AutoCloseable {
   }
 
   private boolean publishBackups() {
-    return BackupReport.publish(metadata, schedule.map(own -> own.report(metadata.serverId())));
+    return BackupReport.publish(
+        metadata,
+        schedule.filter(BackupSchedule::hasBegun).map(own -> own.report(metadata.serverId())));
   }
 
   /** Servers can share a directory, and a restored cluster must keep the former backups. */
@@ -562,6 +563,11 @@ public final class OwnStorage implements AutoCloseable {
         .map(entry -> metadata.serverId() + "-" + entry.value().getId())
         .map(name -> name + RecoveryMark.suffix(metadata.local()))
         .map(name -> name.replaceAll("[^A-Za-z0-9.-]", "_"));
+  }
+
+  /** Whether this server writes scheduled backups, or will begin to. */
+  public boolean schedulesBackups() {
+    return schedule.isPresent();
   }
 
   /** The scheduled backups of the whole cluster. Does not block. */
@@ -598,6 +604,11 @@ public final class OwnStorage implements AutoCloseable {
   /** Empty unless the settings allow a copy in a remote storage. */
   public Optional<RemoteCopy> remoteCopy() {
     return remote;
+  }
+
+  /** See {@link NoteExport#passOnTo}. Does nothing without a plain copy. */
+  public void passOnCopy(NotebookUpdates updates) {
+    copies.ifPresent(copy -> copy.passOnTo(updates));
   }
 
   /** Why notes are missing in the plain copy, as a clause; empty if none are. */

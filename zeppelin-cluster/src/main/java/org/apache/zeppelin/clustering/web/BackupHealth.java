@@ -81,8 +81,15 @@ final class BackupHealth {
         Level.INFO,
         "No server writes regular backups.",
         "Without a backup, nothing undoes a mistake that reaches all servers.",
-        "Set zeppelin.cluster.backup.dir on a server, and restart it. Or let a job of your own call"
-            + " 'zeppelin-cluster backup'.");
+        "Set zeppelin.cluster.backup.interval.ms on a server, and restart it. Or let a job of your"
+            + " own call 'zeppelin-cluster backup'.");
+  }
+
+  static Statement notYet() {
+    return Statement.of(
+        Level.INFO,
+        "There is no backup yet.",
+        "A server writes its first one an hour after its start.");
   }
 
   static Statement plainCopy(String server, String problem) {

@@ -218,7 +218,7 @@ public final class HealthReport {
     all.sort(Comparator.comparing(Statement::level));
     if (storage.backups().isEmpty()) {
       // After the sort, so that it is never the verdict.
-      all.add(BackupHealth.none());
+      all.add(storage.schedulesBackups() ? BackupHealth.notYet() : BackupHealth.none());
     }
     return all;
   }

@@ -34,7 +34,7 @@ public final class RestAnswers {
 
   private static final String INSPECTED = "status|events|(servers|processes)/.+/log";
   private static final String ADMINISTERED =
-      "(GET|POST) servers|(POST|DELETE) servers/[^/]+/drain|POST backup";
+      "(GET|POST) servers|(POST|DELETE) servers/[^/]+/drain|POST backup|DELETE homes";
 
   /** The service port has admitted this caller. */
   private static final Asker KEY_OWNER =
@@ -207,11 +207,12 @@ public final class RestAnswers {
     return new String(answer.body(), StandardCharsets.UTF_8);
   }
 
-  /** Answers a call for a drain, a backup or a new server, for a caller of the service port. */
+  /** Answers a call of a drain, a backup, init or join, for a caller of the service port. */
   public Answer administer(String method, String path, byte[] content) {
     return (method + " " + path).matches(ADMINISTERED)
         ? answer(method, path, "", content, KEY_OWNER)
-        : Outcome.forbidden("Only drains, backups and new servers need no login").answer();
+        : Outcome.forbidden("Only drains, backups and the steps of init and join need no login")
+            .answer();
   }
 
   /**

@@ -133,8 +133,7 @@ final class Gateways implements AutoCloseable {
         new ProcessGateway(
             serverId,
             new AnnouncedAddress(settings.ownHost(), settings.servers()),
-            settings.zeppelin(),
-            settings.config(),
+            settings,
             confinement,
             connections,
             joined);

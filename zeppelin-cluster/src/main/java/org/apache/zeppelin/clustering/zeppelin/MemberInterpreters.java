@@ -367,7 +367,7 @@ final class MemberInterpreters implements AutoCloseable {
         new TakeoverPorts(
             manager.getInterpreterEventServer().getHost(),
             manager.getInterpreterEventServer().getPort(),
-            services.settings().zeppelin().getInterpreterPortRange()));
+            services.settings().ports().processes()));
   }
 
   /** Whether the processes of this server keep running if it stops now. */

@@ -11,11 +11,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.FormerDirectory;
+import org.apache.zeppelin.clustering.install.NotebookUpdates;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -199,24 +200,38 @@ final class OwnNotes {
     return repo;
   }
 
-  /** Starts to report files that appear in the imported directory. */
+  /** Starts to keep the imported directory up to date, and to report files that appear in it. */
   private void watch(Path directory) {
+    Metadata metadata = services.metadata();
+    NotebookUpdates updates =
+        new NotebookUpdates(
+            directory,
+            metadata.serverId(),
+            server -> metadata.status().servers().contains(server),
+            services.config().get(Settings.NOTES_FREE_MIN_BYTES));
     FormerDirectory former =
         new FormerDirectory(
-            directory.resolve(ImportMarker.NAME), services.originals(), services.report());
+            directory.resolve(ImportMarker.NAME), services.originals(), services.report(), updates);
     Task watcher =
         services
             .servers()
             .reconciler()
             .action(
                 "former-notes",
-                () ->
-                    services
-                        .metadata()
-                        .local()
-                        .row(Schema.NOTE_STORE)
-                        .filter(store -> new ImportOrder(store).isComplete())
-                        .ifPresent(store -> former.check(store.value().getId())));
+                () -> {
+                  if (NoteImport.isComplete(metadata)) {
+                    String store = metadata.local().value(Schema.NOTE_STORE).orElseThrow().getId();
+                    // No job of the site reads a directory among the cluster's own data.
+                    boolean updated =
+                        !directory.startsWith(services.config().get(Settings.DIR))
+                            && new ImportMarker(directory)
+                                .claim(store, FormerPermissions::isExample);
+                    former.check(store);
+                    if (updated) {
+                      services.storage().passOnCopy(updates);
+                    }
+                  }
+                });
     tasks.add(watcher);
     watcher.every(services.config().get(Settings.NOTES_FORMER_CHECK_MS)).wake();
   }

@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.ClusterProcesses;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
+import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
@@ -43,7 +44,7 @@ final class ProcessGateway implements ClusterProcesses {
   private final ConfinedLaunches confinement;
   private final EventConnections connections;
   private final JoinedMember joined;
-  private final ProcessPorts ports = new ProcessPorts();
+  private final ProcessPorts ports;
 
   /**
    * @param self id of this server
@@ -51,15 +52,15 @@ final class ProcessGateway implements ClusterProcesses {
   ProcessGateway(
       String self,
       AnnouncedAddress address,
-      ZeppelinConfiguration configuration,
-      Config settings,
+      ClusterSettings server,
       ConfinedLaunches confinement,
       EventConnections connections,
       JoinedMember joined) {
     this.self = self;
     this.address = address;
-    this.configuration = configuration;
-    this.settings = settings;
+    this.configuration = server.zeppelin();
+    this.settings = server.config();
+    this.ports = new ProcessPorts(server.ports().processes());
     this.confinement = confinement;
     this.connections = connections;
     this.joined = joined;

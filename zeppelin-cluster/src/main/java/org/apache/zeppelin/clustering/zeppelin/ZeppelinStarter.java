@@ -55,6 +55,7 @@ public final class ZeppelinStarter implements ClusterStarter {
       ZeppelinConfiguration configuration, ZeppelinRelease zeppelin) {
     IdleWebThreads.setDefaultTimeout(configuration);
     ClusterSettings settings = ClusterSettings.read(configuration);
+    settings.ports().apply();
     MenuEntry.add(configuration, settings.config().get(Settings.PAGE_FAILOVER));
     if (!configuration.getShiroPath().isBlank()) {
       SearchIndex.leaveTmp(configuration, settings.config().get(Settings.DIR));

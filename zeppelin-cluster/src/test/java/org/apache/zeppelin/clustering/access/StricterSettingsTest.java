@@ -31,10 +31,40 @@ public class StricterSettingsTest {
   private final MetadataStatus status = mock(MetadataStatus.class);
 
   private StricterSettings server(String id, String publicNotes) {
+    return server(id, Map.of(StricterSettings.PUBLIC, publicNotes), false);
+  }
+
+  private StricterSettings server(String id, Map<String, String> values, boolean anonymous) {
     Metadata metadata = log.server(false);
     doReturn(id).when(metadata).serverId();
     doReturn(status).when(metadata).status();
-    return new StricterSettings(metadata, Map.of(StricterSettings.PUBLIC, publicNotes));
+    return new StricterSettings(metadata, values, anonymous);
+  }
+
+  /** Starts the server, and returns why it serves nobody. */
+  private String start(String id, String logins, boolean anonymous) throws IOException {
+    StricterSettings server = server(id, Map.of(StricterSettings.LOGINS, logins), anonymous);
+    String before = server.missingLogins().orElse("");
+    server.publish(folder.getRoot().toPath());
+    assertEquals(before, server.missingLogins().orElse(""));
+    return before;
+  }
+
+  @Test
+  public void aClusterThatHadLoginsServesNobodyWithoutThemUntilAllServersAreToldTo()
+      throws IOException {
+    log.commit(Command.raiseFormat(new RaiseFormatCommand(Format.SAFE_DEFAULTS, "0.6.0")));
+    assertEquals("", start("a", "missing", false));
+    assertEquals("", start("a", StricterSettings.PRESENT, false));
+    assertEquals("", start("b", StricterSettings.PRESENT, false));
+
+    assertTrue(start("a", "missing", false).contains("other servers require a login"));
+    for (String server : List.of("b", "a", "b", "new")) {
+      assertTrue(server, start(server, "missing", false).contains("the cluster had logins"));
+    }
+    assertTrue(start("a", "missing", true).contains("the cluster had logins"));
+    assertEquals("", start("b", "missing", true));
+    assertEquals("", start("a", "missing", false));
   }
 
   @Test

@@ -26,11 +26,16 @@ public final class BackupSchedule {
   private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
   private static final long RETRY_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
+  /** All servers write default backups, and none should do so while its users return. */
+  private static final long DEFAULT_DELAY_MILLIS = TimeUnit.HOURS.toMillis(1);
+
   private final Path directory;
   private final long intervalMillis;
   private final int kept;
   private final Supplier<Optional<String>> folder;
   private final LongSupplier wallMillis;
+  private final boolean delayed;
+  private final long earliestMillis;
   private long dueMillis;
 
   /** The end of the last backup; 0 if there is none. */
@@ -54,11 +59,14 @@ public final class BackupSchedule {
    */
   public BackupSchedule(
       Config settings, Supplier<Optional<String>> folder, LongSupplier wallMillis) {
-    this.directory = settings.get(Settings.BACKUP_DIR).orElseThrow();
+    this.directory =
+        settings.get(Settings.BACKUP_DIR).orElse(BackupRoom.defaultDirectory(settings));
     this.intervalMillis = settings.get(Settings.BACKUP_INTERVAL_MS);
     this.kept = settings.get(Settings.BACKUP_KEPT);
     this.folder = folder;
     this.wallMillis = wallMillis;
+    this.delayed = settings.get(Settings.BACKUP_DIR).isEmpty();
+    this.earliestMillis = wallMillis.getAsLong() + Math.min(DEFAULT_DELAY_MILLIS, intervalMillis);
   }
 
   /** Writes a backup if one is due. */
@@ -72,6 +80,10 @@ public final class BackupSchedule {
     try {
       Path next = readBackups(backups.get());
       if (finishedMillis == 0 || !isWithin(finishedMillis + intervalMillis - nowMillis)) {
+        if (isEarly(nowMillis)) {
+          dueMillis = earliestMillis;
+          return;
+        }
         List<String> lacks = writer.write(next);
         finishedMillis =
             BackupManifest.read(next).map(read -> read.finishedMillis).orElse(nowMillis);
@@ -89,6 +101,15 @@ public final class BackupSchedule {
       dueMillis = wallMillis.getAsLong() + Math.min(RETRY_MILLIS, intervalMillis);
       LOG.warn("Scheduled backup failed, retrying directory={} reason={}", backups.get(), failure);
     }
+  }
+
+  private boolean isEarly(long nowMillis) {
+    return delayed && isWithin(earliestMillis - nowMillis);
+  }
+
+  /** False while the first default backup is not due yet. */
+  public boolean hasBegun() {
+    return finishedMillis != 0 || !isEarly(wallMillis.getAsLong());
   }
 
   /** Returns true if no backup is due within this time. */

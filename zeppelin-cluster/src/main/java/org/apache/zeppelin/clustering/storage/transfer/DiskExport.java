@@ -46,7 +46,7 @@ public final class DiskExport implements NoteSource {
    */
   public List<String> write(Path target, CredentialsFile credentials, List<String> known)
       throws IOException {
-    return new NoteBackup(this, names, 0, System::currentTimeMillis)
+    return new NoteBackup(this, names, any -> 0, System::currentTimeMillis)
         .write(target, credentials, known);
   }
 

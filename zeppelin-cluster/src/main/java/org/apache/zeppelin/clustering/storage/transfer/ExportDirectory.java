@@ -22,6 +22,8 @@ import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.install.NotebookUpdates;
+import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -157,6 +159,15 @@ public final class ExportDirectory {
     return Set.copyOf(copies.keySet());
   }
 
+  /** Gives Zeppelin's directory the same files. */
+  void passOn(NotebookUpdates updates, Predicate<String> exists) throws IOException {
+    Map<Path, Long> times = new HashMap<>();
+    copies
+        .values()
+        .forEach(copy -> times.put(directory.relativize(copy.file), copy.committedMillis));
+    updates.follow(directory, times, exists);
+  }
+
   /** Returns whether the file of the note has the text that was committed at this time. */
   boolean has(String noteId, long committedMillis) {
     Copy copy = copies.get(noteId);
@@ -196,7 +207,12 @@ public final class ExportDirectory {
 
   static void requireSpace(Path directory, long bytes, long freeMinBytes) throws IOException {
     if (directory.toFile().getUsableSpace() - bytes < freeMinBytes) {
-      throw new IOException("the disk with " + directory + " is full");
+      throw new IOException(
+          "the disk with "
+              + directory
+              + " is full ("
+              + Words.size(freeMinBytes)
+              + " must stay free)");
     }
   }
 

@@ -6,14 +6,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.install.NotebookDirectory;
+import org.apache.zeppelin.clustering.install.NotebookUpdates;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A file in Zeppelin's directory of notes that names the cluster which has imported them. From then
- * on, the directory is out of date. A second import would lose all later edits, and removed notes
- * would return without their permissions.
+ * on, the directory can be out of date. A second import would lose later edits and revisions, and
+ * removed notes would return without their permissions.
  */
 public final class ImportMarker {
 
@@ -21,9 +24,11 @@ public final class ImportMarker {
 
   public static final String NAME = "IMPORTED-BY-ZEPPELIN-CLUSTER.txt";
   private static final String EXPLANATION =
-      "The notes in this directory are out of date. zeppelin-cluster has imported them, and keeps\n"
-          + "them in zeppelin.cluster.dir. The command 'zeppelin-cluster backup' writes the present\n"
-          + "notes as ordinary files.\n\n";
+      "zeppelin-cluster has imported the notes in this directory, and keeps them in\n"
+          + "zeppelin.cluster.dir. It does not read this directory again. While the server runs, it\n"
+          + "writes the present notes here, without their revisions. The imported files move to\n"
+          + NotebookUpdates.ASIDE
+          + ".\n\n";
 
   private final Path directory;
 
@@ -68,6 +73,21 @@ public final class ImportMarker {
               + " replace their zeppelin.cluster.dir by the former one. If it is lost, "
               + remedy());
     }
+  }
+
+  /**
+   * Returns whether the directory is for the notes of this cluster. A server that was added later
+   * has imported nothing, so this marks its directory, unless that has notes of its own.
+   *
+   * @param isExample whether a path is that of one of Zeppelin's tutorials
+   */
+  public boolean claim(String storeId, Predicate<String> isExample) throws IOException {
+    if (!exists()
+        && Files.isWritable(directory)
+        && !new NotebookDirectory(directory).hasMoreThan(isExample)) {
+      mark(storeId);
+    }
+    return exists() && !isOfAnotherStore(storeId);
   }
 
   public boolean isOfAnotherStore(String storeId) throws IOException {

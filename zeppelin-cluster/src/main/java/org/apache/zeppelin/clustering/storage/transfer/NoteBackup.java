@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.files.DurableFiles;
@@ -46,20 +47,20 @@ public final class NoteBackup {
 
   private final NoteSource source;
   private final FileNames names;
-  private final long freeMinBytes;
+  private final ToLongFunction<Path> reserve;
   private final LongSupplier wallMillis;
   private final DurableFiles disk = new DurableFiles();
   private final ReentrantLock running = new ReentrantLock();
   private volatile String progress = "";
 
   /**
-   * @param freeMinBytes free disk space that is reserved for other data
+   * @param reserve gives the free disk space that a backup into a directory must leave
    */
   public NoteBackup(
-      NoteSource source, FileNames names, long freeMinBytes, LongSupplier wallMillis) {
+      NoteSource source, FileNames names, ToLongFunction<Path> reserve, LongSupplier wallMillis) {
     this.names = names;
     this.source = source;
-    this.freeMinBytes = freeMinBytes;
+    this.reserve = reserve;
     this.wallMillis = wallMillis;
   }
 
@@ -96,6 +97,7 @@ public final class NoteBackup {
   private final class Run {
     private final Path directory;
     private final CredentialsFile credentials;
+    private final long freeMinBytes;
     private final ExportDirectory notes;
 
     /** The checksums of the notes in the directory, by id. */
@@ -114,6 +116,7 @@ public final class NoteBackup {
     private Run(Path directory, CredentialsFile credentials) {
       this.directory = directory;
       this.credentials = credentials;
+      this.freeMinBytes = reserve.applyAsLong(directory);
       this.notes = new ExportDirectory(directory.resolve(NOTES), freeMinBytes, names, disk);
     }
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.install.NotebookUpdates;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -57,6 +58,8 @@ public final class NoteExport implements AutoCloseable {
   private final LongSupplier nanoTicker;
   private final LongSupplier wallMillis;
   private Optional<Task> task = Optional.empty();
+
+  private volatile Optional<NotebookUpdates> updates = Optional.empty();
 
   /** True if this server has applied everything that was committed before its start. */
   private boolean caughtUp;
@@ -127,6 +130,12 @@ public final class NoteExport implements AutoCloseable {
                 .lengthy()
                 .uninterrupted()
                 .onLog(PERIOD_MILLIS));
+  }
+
+  /** Lets Zeppelin's directory follow the copy. Call this again after each review of it. */
+  public void passOnTo(NotebookUpdates follower) {
+    updates = Optional.of(follower);
+    task.ifPresent(Task::wake);
   }
 
   /** Copies the notes that are due. Returns true if the copy is up to date. */
@@ -203,6 +212,9 @@ public final class NoteExport implements AutoCloseable {
       if (purged) {
         files.deleteRemoved(id -> outdated.contains(id) || !view.has(Schema.REMOVED_NOTES, id));
         purge = due.isEmpty() ? view.version(Schema.PURGE) : purge;
+      }
+      if (updates.isPresent()) {
+        files.passOn(updates.get(), id -> view.has(Schema.PATHS, id));
       }
     } catch (IOException | RuntimeException e) {
       problems.add(String.valueOf(e.getMessage()));

@@ -87,6 +87,12 @@ public final class ClusterSettings {
     return !new SettingReader(configuration).text(Settings.ADDR.key(), "").isEmpty();
   }
 
+  /** See {@link StorageChoice#isRemote}. Works without a cluster. */
+  public static boolean hasRemoteNotes(ZeppelinConfiguration configuration) {
+    Path home = Path.of(configuration.getAbsoluteDir("."));
+    return new StorageChoice(new SettingReader(configuration), home).isRemote();
+  }
+
   /**
    * @throws InvalidSettingException if a setting is invalid; the message says what to change
    */
@@ -204,6 +210,10 @@ public final class ClusterSettings {
 
   public int servicePort() {
     return config.get(Settings.SERVICE_PORT);
+  }
+
+  public ZeppelinPorts ports() {
+    return new ZeppelinPorts(reader, self(), resolvedServers(), servicePort());
   }
 
   public int webPort() {

@@ -48,12 +48,10 @@ public final class ComparedSettings {
 
   private final SettingReader reader;
   private final Path home;
-  private final String eventRange;
 
   public ComparedSettings(ZeppelinConfiguration configuration) {
     this.reader = new SettingReader(configuration);
     this.home = Path.of(configuration.getAbsoluteDir("."));
-    this.eventRange = configuration.getZeppelinServerRPCPortRange();
   }
 
   /** Returns the values by name; empty for a setting with its default value. */
@@ -90,12 +88,6 @@ public final class ComparedSettings {
       values.put(each.getVarName(), OwnFacts.ofSecret(configuration.getString(each)));
     }
     return values;
-  }
-
-  /** The range of Zeppelin's event port. Newer releases also have a setting for a single port. */
-  public String eventPorts() {
-    String port = reader.text("zeppelin.server.rpc.port", "");
-    return port.isEmpty() ? eventRange : port + ":" + port;
   }
 
   /** The names of the installed interpreters. */

@@ -32,6 +32,10 @@ final class SettingRules {
     if (settings.get(Settings.RPC_CALL_MAX_BYTES) < OwnStorage.MIN_CALL_BYTES) {
       throw settings.wrong(Settings.RPC_CALL_MAX_BYTES, "at least " + OwnStorage.MIN_CALL_BYTES);
     }
+    long backups = settings.get(Settings.BACKUP_INTERVAL_MS);
+    if (backups > 0 && backups < 1_000) {
+      throw settings.wrong(Settings.BACKUP_INTERVAL_MS, "a time such as 1d, or 0 for no backups");
+    }
     if (!settings.get(Settings.MIRROR_URL).isEmpty()) {
       checkMirror(settings);
     }

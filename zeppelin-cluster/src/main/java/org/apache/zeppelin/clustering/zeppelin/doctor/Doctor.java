@@ -167,7 +167,7 @@ public final class Doctor {
                 check ? "" : folder.map(FolderCheck::probe).orElse(""));
     if (check) {
       new OwnChecks(findings).addresses(facts.addresses);
-      ports(settings, compared, new PeerChecks(probe, tls, System::currentTimeMillis, findings));
+      ports(settings, new PeerChecks(probe, tls, System::currentTimeMillis, findings));
       new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
           .lines()
           .map(line -> new Gson().fromJson(line, Facts.class))
@@ -221,13 +221,12 @@ public final class Doctor {
     }
   }
 
-  private void ports(ClusterSettings settings, ComparedSettings compared, PeerChecks peers)
-      throws IOException {
+  private void ports(ClusterSettings settings, PeerChecks peers) throws IOException {
     OwnChecks own = new OwnChecks(findings);
     int offset = settings.servicePort() - Membership.port(settings.self());
     String scheme = settings.zeppelin().useSsl() ? "https://" : "http://";
     Optional<String> processPorts =
-        Optional.of(settings.zeppelin().getInterpreterPortRange())
+        Optional.of(settings.ports().processes())
             .filter(any -> settings.zeppelin().getRunMode() != ZeppelinConfiguration.RUN_MODE.K8S);
     for (String server : settings.servers()) {
       String host = Membership.host(server);
@@ -241,7 +240,7 @@ public final class Doctor {
               host,
               Membership.port(server),
               settings.webPort(),
-              compared.eventPorts(),
+              settings.ports().events(),
               processPorts);
         }
         peers.clock(scheme + host + ":" + settings.webPort());

@@ -29,7 +29,9 @@ import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.GivenSettings;
+import org.apache.zeppelin.clustering.zeppelin.folders.FolderProposal;
 import org.apache.zeppelin.clustering.zeppelin.folders.ServerAccount;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
@@ -39,6 +41,9 @@ import org.apache.zeppelin.conf.ZeppelinConfiguration;
  */
 @TouchesZeppelin("read the settings of a Zeppelin that becomes a member")
 public final class SetupRelay {
+
+  /** Asks for the {@code lines} about the folders of paragraphs; none if nothing is to choose. */
+  public static final String PROPOSE = "propose";
 
   private static final long ANSWER_MILLIS = 60_000;
   private static final Gson GSON = new Gson();
@@ -53,8 +58,8 @@ public final class SetupRelay {
    * line {@code SERVER METHOD PATH BODY} of the standard input. Any line can have a {@code problem}
    * instead.
    *
-   * @param arguments none; or the id of a member, the file with the secret, and the cluster's name,
-   *     which can be empty
+   * @param arguments none; {@link #PROPOSE}; or the id of a member, the file with the secret, and
+   *     the cluster's name, which can be empty
    */
   public static void main(String[] arguments) {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
@@ -63,8 +68,9 @@ public final class SetupRelay {
     System.setErr(System.out);
     try {
       SetupRelay relay = new SetupRelay();
-      out.println(GSON.toJson(relay.describe()));
-      if (arguments.length > 0) {
+      boolean proposes = List.of(arguments).equals(List.of(PROPOSE));
+      out.println(GSON.toJson(proposes ? relay.propose() : relay.describe()));
+      if (arguments.length > 1) {
         relay.relay(arguments[0], Path.of(arguments[1]), arguments[2], out);
       }
     } catch (IOException | RuntimeException e) {
@@ -79,16 +85,32 @@ public final class SetupRelay {
     Path shiro = Path.of(zeppelin.getShiroPath());
     boolean member = ClusterSettings.wanted(zeppelin);
     return Map.of(
-        "id", member ? ClusterSettings.read(zeppelin).self() : "",
-        "secret", settings.get(Settings.SECRET_FILE).map(Path::toString).orElse(""),
-        "port", zeppelin.useSsl() ? zeppelin.getServerSslPort() : zeppelin.getServerPort(),
-        "address", zeppelin.getServerAddress(),
-        "variables", new TreeMap<>(System.getenv()),
-        "origins", zeppelin.getAllowedOrigins().toArray(new String[0]),
-        "eventPorts", new ComparedSettings(zeppelin).eventPorts(),
-        "processPorts", zeppelin.getInterpreterPortRange(),
-        "open", !Files.isRegularFile(shiro) || admitsEverybody(shiro),
-        "ownNotes", ServerAccount.of(zeppelin, settings).files().hasOwnNotes());
+        "id",
+        member ? ClusterSettings.read(zeppelin).self() : "",
+        "secret",
+        settings.get(Settings.SECRET_FILE).map(Path::toString).orElse(""),
+        "port",
+        zeppelin.useSsl() ? zeppelin.getServerSslPort() : zeppelin.getServerPort(),
+        "address",
+        zeppelin.getServerAddress(),
+        "variables",
+        new TreeMap<>(System.getenv()),
+        "origins",
+        zeppelin.getAllowedOrigins().toArray(new String[0]),
+        "open",
+        !Files.isRegularFile(shiro) || admitsEverybody(shiro),
+        "ownNotes",
+        ServerAccount.of(zeppelin, settings).files().hasOwnNotes());
+  }
+
+  private Map<String, Object> propose() throws IOException {
+    ServerAccount account = ServerAccount.of(zeppelin, settings);
+    ConfinedLaunches launches = new ConfinedLaunches(zeppelin, settings, account.files());
+    boolean undecided =
+        settings.get(Settings.INTERPRETER_CONFINE)
+            && launches.decision().isMissing(ClusterSettings.hasRemoteNotes(zeppelin));
+    FolderProposal proposal = new FolderProposal(settings, account.files());
+    return Map.of("lines", (undecided ? proposal.lines(account.name()) : List.of()).toArray());
   }
 
   private static boolean admitsEverybody(Path shiro) throws IOException {

@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.confinement.ServerPaths;
 import org.apache.zeppelin.clustering.confinement.ServerPaths.Kind;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
+import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.threads.TimeLimit;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
@@ -332,13 +333,12 @@ public final class ServerFiles {
     return local(ConfVars.ZEPPELIN_SERVER_KERBEROS_KEYTAB);
   }
 
-  /** Whether Zeppelin's directory of notes has others than the tutorials. */
+  /** Whether Zeppelin's directory of notes has others than the tutorials, and than a cluster's. */
   public boolean hasOwnNotes() throws IOException {
     return notebook().isPresent()
-        && !new NotebookDirectory(notebook().orElseThrow())
-            .byId().values().stream()
-                .map(NotebookDirectory::notePath)
-                .allMatch(FormerPermissions::isExample);
+        && !new ImportMarker(notebook().orElseThrow()).exists()
+        && new NotebookDirectory(notebook().orElseThrow())
+            .hasMoreThan(FormerPermissions::isExample);
   }
 
   Optional<Path> notebook() {

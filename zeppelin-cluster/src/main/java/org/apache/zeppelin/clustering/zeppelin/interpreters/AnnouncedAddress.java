@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.slf4j.Logger;
@@ -27,6 +28,9 @@ public final class AnnouncedAddress {
   private static final Logger LOGGER = LoggerFactory.getLogger(AnnouncedAddress.class);
   private static final String VARIABLE = "ZEPPELIN_LOCAL_IP";
 
+  /** No host has this address (RFC 5737), so the default route leads to it. */
+  private static final String ELSEWHERE = "198.51.100.1";
+
   /** Looked up at the first use, when the cluster has formed and its names resolve. */
   private final Supplier<Optional<String>> address;
 
@@ -34,7 +38,10 @@ public final class AnnouncedAddress {
    * @param servers ids of the servers in zeppelin.cluster.addr
    */
   public AnnouncedAddress(String ownHost, List<String> servers) {
-    List<String> hosts = servers.stream().map(Membership::host).collect(Collectors.toList());
+    // A cluster of one knows no other host yet.
+    List<String> hosts =
+        Stream.concat(servers.stream().map(Membership::host), Stream.of(ELSEWHERE))
+            .collect(Collectors.toList());
     this.address =
         Suppliers.memoize(
             () ->

@@ -15,13 +15,25 @@ import org.apache.zeppelin.clustering.probe.PortRange;
  */
 public final class ProcessPorts {
 
+  private final String local;
+
   /** Random, so that the addresses also differ after a boot. */
   private long turn = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
 
+  /**
+   * @param local the range for the processes on this machine
+   */
+  public ProcessPorts(String local) {
+    this.local = local;
+  }
+
   /** Returns the part of the range in which the process with this environment looks for a port. */
   public synchronized String next(String configured, Map<String, String> environment) {
-    Optional<PortRange> range = PortRange.of(configured);
-    if (range.isPresent() && LauncherPlace.isThisHost(environment)) {
+    if (!LauncherPlace.isThisHost(environment)) {
+      return configured;
+    }
+    Optional<PortRange> range = PortRange.of(local);
+    if (range.isPresent()) {
       int size = range.get().last() - range.get().first() + 1;
       for (int tried = 0; tried < size; tried++) {
         int port = range.get().first() + Math.floorMod(turn++, size);
@@ -30,7 +42,7 @@ public final class ProcessPorts {
         }
       }
     }
-    return configured;
+    return local;
   }
 
   private static boolean isFree(int port) {

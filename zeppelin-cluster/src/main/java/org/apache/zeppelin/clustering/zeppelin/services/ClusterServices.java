@@ -146,7 +146,9 @@ public final class ClusterServices {
     tls.ifPresent(own -> parts.onClose(own::close));
     this.metadataServer = parts.add(new MetadataServer(config, tls), MetadataServer::close);
     this.metadata = metadataServer.metadata();
-    this.stricter = new StricterSettings(metadata, ComparedSettings.ofRights(settings));
+    this.stricter =
+        new StricterSettings(
+            metadata, ComparedSettings.ofRights(settings), config.get(Settings.ANONYMOUS));
     this.timeline = new Timeline(() -> metadata.status().servers());
     this.servers =
         new Servers(

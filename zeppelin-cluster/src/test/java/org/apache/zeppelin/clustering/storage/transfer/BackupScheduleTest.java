@@ -70,6 +70,40 @@ public class BackupScheduleTest {
   }
 
   @Test
+  public void byDefaultBackupsAreDailyAndWaitForAnHourAfterEachStart() {
+    Config settings = Config.DEFAULTS.with(Settings.DIR, folder.getRoot().toPath());
+    BackupSchedule schedule = new BackupSchedule(settings, () -> Optional.of("server"), () -> now);
+    schedule.run(this::write);
+    assertFalse(schedule.hasBegun());
+    runFor(schedule, 1);
+    assertEquals(List.of(), written);
+    runFor(schedule, 25);
+    assertEquals(List.of("1", "2"), written);
+    assertTrue(Files.exists(folder.getRoot().toPath().resolve("backups/server/2")));
+
+    now += 72 * HOUR;
+    BackupSchedule late = new BackupSchedule(settings, () -> Optional.of("server"), () -> now);
+    runFor(late, 1);
+    assertEquals(Optional.of(Duration.ofHours(74)), late.report("a").age(now));
+    runFor(late, 1);
+    assertEquals(List.of("1", "2", "1"), written);
+  }
+
+  @Test
+  public void defaultBackupsLeaveHalfOfTheRoomHoweverOftenTheyAreTried() {
+    Path data = folder.getRoot().toPath();
+    BackupRoom room =
+        new BackupRoom(
+            Config.DEFAULTS.with(Settings.DIR, data).with(Settings.NOTES_FREE_MIN_BYTES, 100));
+    for (long taken : List.of(0L, 200L, 500L)) {
+      assertEquals(600, room.reserve(1_100 - taken, taken));
+    }
+    assertEquals(100, room.reserve(30, 0));
+    assertEquals(100, room.reserve(data.resolveSibling("elsewhere")));
+    assertTrue(room.reserve(data.resolve("backups/server/1")) > data.toFile().getUsableSpace() / 3);
+  }
+
+  @Test
   public void aFullHeapIsReportedAndNotRetriedAtOnce() {
     BackupSchedule schedule = schedule();
     schedule.run(

@@ -65,7 +65,8 @@ public class NoteBackupTest {
   }
 
   private void write() throws IOException {
-    NoteBackup backup = new NoteBackup(source, FileNames.PORTABLE, 0, System::currentTimeMillis);
+    NoteBackup backup =
+        new NoteBackup(source, FileNames.PORTABLE, any -> 0, System::currentTimeMillis);
     assertEquals(List.of(), backup.write(directory, new ZeppelinCredentialsFile(null), List.of()));
   }
 
@@ -165,7 +166,7 @@ public class NoteBackupTest {
     notes.save("n2", "/other", "changed");
     doThrow(new OutOfMemoryError()).when(source).inParts(eq("n1"), any());
     List<String> lacks =
-        new NoteBackup(source, FileNames.PORTABLE, 0, System::currentTimeMillis)
+        new NoteBackup(source, FileNames.PORTABLE, any -> 0, System::currentTimeMillis)
             .write(directory, new ZeppelinCredentialsFile(null), List.of());
     assertEquals(1, lacks.size());
     assertTrue(lacks.get(0), lacks.get(0).startsWith("Note n1: the heap is too small"));
@@ -232,7 +233,8 @@ public class NoteBackupTest {
 
   @Test
   public void theProgressCountsTheNotes() throws IOException {
-    NoteBackup backup = new NoteBackup(source, FileNames.PORTABLE, 0, System::currentTimeMillis);
+    NoteBackup backup =
+        new NoteBackup(source, FileNames.PORTABLE, any -> 0, System::currentTimeMillis);
     List<String> steps = new ArrayList<>();
     meanwhile = () -> steps.add(backup.progress());
     backup.write(directory, new ZeppelinCredentialsFile(null), List.of());

@@ -71,6 +71,25 @@ public class ClusterSettingsTest {
     assertEquals(message, refusal());
   }
 
+  private String ports(String servers) {
+    set("zeppelin.cluster.addr", servers);
+    set("zeppelin.cluster.server", servers.replaceFirst(",.*", ""));
+    set("zeppelin.cluster.insecure", "true");
+    ZeppelinPorts ports = ClusterSettings.read(configuration).ports();
+    return ports.events() + " " + ports.processes();
+  }
+
+  @Test
+  public void aServerWithAMachineOfItsOwnHasFixedPortsUnlessTheyAreSet() {
+    assertEquals("7001:7199 7002:7199", ports("203.0.113.1:6000,203.0.113.2:6000"));
+    assertEquals("7501:7699 7502:7699", ports("203.0.113.1:6500"));
+    assertEquals(": :", ports("203.0.113.1:6000,203.0.113.1:6001"));
+    assertEquals(": :", ports("localhost:6000"));
+    set("zeppelin.server.rpc.portRange", ":");
+    set("zeppelin.interpreter.rpc.portRange", "9000:9100");
+    assertEquals(": 9000:9100", ports("203.0.113.1:6000"));
+  }
+
   @Test
   public void timesMustFitTogether() {
     set("zeppelin.cluster.heartbeat.interval.ms", "2s");

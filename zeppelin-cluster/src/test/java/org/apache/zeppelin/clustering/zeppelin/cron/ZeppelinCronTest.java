@@ -67,7 +67,8 @@ public class ZeppelinCronTest {
   }
 
   private StricterSettings withFolders(String folders) {
-    return new StricterSettings(log.metadata(), Map.of(StricterSettings.CRON_FOLDERS, folders));
+    return new StricterSettings(
+        log.metadata(), Map.of(StricterSettings.CRON_FOLDERS, folders), false);
   }
 
   @After

@@ -17,22 +17,22 @@ public class ProcessPortsTest {
 
   private static final String RANGE = "7002:7199";
 
-  private final ProcessPorts ports = new ProcessPorts();
+  private final ProcessPorts ports = new ProcessPorts(RANGE);
 
   @Test
   public void processesThatHaveNotBoundTheirPortsYetFindDifferentOnes() throws IOException {
     Set<Integer> found = new HashSet<>();
     for (int process = 0; process < 100; process++) {
-      int port = RemoteInterpreterUtils.findAvailablePort(ports.next(RANGE, Map.of()));
+      int port = RemoteInterpreterUtils.findAvailablePort(ports.next(":", Map.of()));
       assertTrue("port " + port, port >= 7002 && port <= 7199 && found.add(port));
     }
   }
 
   @Test
   public void otherMachinesAndOpenRangesAreLeftToZeppelin() {
-    assertEquals(RANGE, ports.next(RANGE, Map.of("ZEPPELIN_SPARK_YARN_CLUSTER", "true")));
+    assertEquals(":", ports.next(":", Map.of("ZEPPELIN_SPARK_YARN_CLUSTER", "true")));
     for (String range : List.of(":", "", "7002:", "9:1")) {
-      assertEquals(range, ports.next(range, Map.of()));
+      assertEquals(range, new ProcessPorts(range).next(range, Map.of()));
     }
   }
 }
