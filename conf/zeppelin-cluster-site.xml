@@ -55,7 +55,8 @@
     <name>zeppelin.cluster.backup.dir</name>
     <value></value>
     <description>Per server. The directory to which this server writes scheduled backups, relative
-      to Zeppelin's home. Use another disk. If empty, there are none.</description>
+      to Zeppelin's home. Use another disk. If empty, they go to the folder backups in
+      zeppelin.cluster.dir, and take at most half of the room on that disk.</description>
   </property>
   <property>
     <name>zeppelin.cluster.admin.role</name>
@@ -219,6 +220,12 @@
     <description>Per server. true: the server starts without a secret or certificates even if
       other machines can reach its ports. Everybody who can reach these ports can then run code on
       the server.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.anonymous</name>
+    <value>false</value>
+    <description>Per server. true: the server serves users without conf/shiro.ini although it had
+      that file. Once all servers do, everybody can read all notes and run code.</description>
   </property>
   <property>
     <name>zeppelin.cluster.interpreter.confine</name>
@@ -529,7 +536,8 @@
   <property>
     <name>zeppelin.cluster.backup.interval.ms</name>
     <value>1d</value>
-    <description>Per server. Time between scheduled backups.</description>
+    <description>Per server. Time between scheduled backups, at least 1s. 0: this server writes
+      none.</description>
   </property>
   <property>
     <name>zeppelin.cluster.backup.kept</name>

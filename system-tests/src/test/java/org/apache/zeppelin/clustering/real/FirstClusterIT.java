@@ -164,16 +164,16 @@ public class FirstClusterIT {
     site.run("host1$", DAEMON + " stop >/dev/null 2>&1");
     site.run("host1#", "set -e\n" + lines(question, AS_ROOT, "\n"));
     List<Manual.Command> forming = commands("form-the-cluster");
-    // At a terminal: the home, Enter for the proposed folders, a slip, and the same files.
+    // At a terminal: Enter for both proposals, and a slip at the last question.
     String dialogue =
         site.run(
             "host1#",
             ("script -qec '"
                     + forming.get(0).text
                     + " --set zeppelin.cluster.backup.interval.ms=20s'")
-                + " /dev/null <<<$'/home/zeppelin\\n\\nperhaps\\nno'");
+                + " /dev/null <<<$'\\n\\nperhaps\\nno'");
     System.out.print(dialogue);
-    assertHas(dialogue, "[/data]", "Do all machines have");
+    assertHas(dialogue, "[/home/zeppelin]", "[/data]", "Do all machines have");
     token = found(TOKEN, dialogue.replace("\r", ""));
     assertHas(site.run("host1$", "zeppelin-cluster homes"), "host1");
     assertHas(

@@ -101,6 +101,7 @@ final class InitCommand extends SetupCommand {
     if (!anonymous) {
       say("With logins, paragraphs reach only the folders that you name.");
       proposal.forEach(this::say);
+      say("Take any steps above in another terminal before you answer. Enter takes the proposal.");
       ask(HOME, "Which folder is the home of paragraphs, with their relative paths?", proposal);
       ask(FOLDERS, "Which other folders do your notes use, separated by commas?", proposal);
     }

@@ -93,7 +93,9 @@ public final class FolderProposal {
   public List<String> lines(String user) throws IOException {
     Set<Path> named = namedPaths();
     ServerPaths moved = files.pathsAfterMove();
-    Optional<Path> used = unmovedAccount().filter(home -> isUsed(home, named));
+    boolean hasMoved = !files.account().equals(unmovedAccount());
+    Optional<Path> used =
+        hasMoved ? usualHome(user) : unmovedAccount().filter(home -> isUsed(home, named));
     Optional<Path> home =
         used.filter(it -> moved.conflict(RealPath.of(it).path(), Access.WRITABLE).isEmpty());
     ServerPaths server = home.isPresent() ? moved : files.paths();
@@ -122,7 +124,7 @@ public final class FolderProposal {
     stranded.removeIf(path -> folders.stream().anyMatch(path::startsWith));
 
     List<String> lines = new ArrayList<>();
-    home.ifPresent(old -> lines.addAll(move(old, user)));
+    home.filter(any -> !hasMoved).ifPresent(old -> lines.addAll(move(old, user)));
     List<Path> opened = new ArrayList<>(folders);
     home.ifPresent(opened::add);
     for (Path backup : Exposures.backupsIn(opened)) {
@@ -135,8 +137,7 @@ public final class FolderProposal {
             why -> lines.add(used.get() + " cannot be the home of paragraphs. It " + why + "."));
     lines.add(
         "From the files and notes of this machine, these options for init or install.sh follow:");
-    boolean hasMoved = !files.account().equals(unmovedAccount());
-    String value = hasMoved ? "THE_FORMER_HOME_OF_" + user : text(home.stream());
+    String value = hasMoved && home.isEmpty() ? "THE_FORMER_HOME_OF_" + user : text(home.stream());
     lines.add("  --set " + Settings.INTERPRETER_HOME + "=" + value);
     lines.add("  --set " + Settings.INTERPRETER_FOLDERS + "=" + text(folders.stream()));
     lines.add(
@@ -153,6 +154,16 @@ public final class FolderProposal {
     }
     lines.replaceAll(Words::printable);
     return lines;
+  }
+
+  /** Nothing records the home that an account has left. */
+  private static Optional<Path> usualHome(String user) {
+    try {
+      Path home = Path.of("/home", user);
+      return Files.getOwner(home).getName().equals(user) ? Optional.of(home) : Optional.empty();
+    } catch (IOException missing) {
+      return Optional.empty();
+    }
   }
 
   private static List<String> moveOfAccount(Path old, String user) {

@@ -102,9 +102,9 @@ public class FolderDecisionTest {
             site.settings,
             new ServerFiles(site.zeppelin, site.settings, conf, List.of(account), List.of()));
     assertEquals(List.of(), moved.remedy(account, "zeppelin"));
-    String text = String.join("\n", moved.lines("zeppelin"));
+    String text = String.join("\n", moved.lines("without-home"));
     assertFalse(text, text.contains("usermod"));
-    assertTrue(text, text.contains("interpreter.home=THE_FORMER_HOME_OF_zeppelin\n"));
+    assertTrue(text, text.contains("interpreter.home=THE_FORMER_HOME_OF_without-home\n"));
   }
 
   private void linkAsRelease060() throws IOException {
