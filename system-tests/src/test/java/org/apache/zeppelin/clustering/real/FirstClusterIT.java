@@ -65,6 +65,7 @@ public class FirstClusterIT {
   public void bootMachines() throws Exception {
     assumeTrue("machines need root", RealCluster.hasMachines());
     assumeTrue("needs HAProxy", Files.exists(Path.of("/usr/sbin/haproxy")));
+    assumeTrue("needs nginx", Files.exists(Path.of("/usr/sbin/nginx")));
     site = new Site(folder.getRoot().toPath());
     site.addMachines();
     Files.copy(Manual.archive(), site.shared(Manual.archive().getFileName().toString()));
@@ -175,7 +176,8 @@ public class FirstClusterIT {
     System.out.print(dialogue);
     assertHas(dialogue, "[/home/zeppelin]", "[/data]", "Do all machines have");
     token = found(TOKEN, dialogue.replace("\r", ""));
-    assertHas(site.run("host1$", "zeppelin-cluster homes"), "host1");
+    String homes = "zeppelin-cluster homes --login /var/lib/zeppelin-account/.zeppelin-login";
+    assertHas(site.run("host1$", homes), "host1");
     assertHas(
         site.run("host1$", "grep -ah 'Event server announced' /opt/zeppelin/logs/*.log"),
         site.cluster.host(1));
@@ -203,11 +205,10 @@ public class FirstClusterIT {
     site.run(
         "host1$",
         WITHOUT_LOGIN + balancer.get(0).text.replace("haproxy", "nginx") + "; cp *.cfg /shared");
-    if (Files.exists(Path.of("/usr/sbin/nginx"))) {
-      site.run(
-          "admin#",
-          "mount -t tmpfs none /var/lib; mkdir /var/lib/nginx; mkdir -p /var/log/nginx; nginx -t -c /shared/zeppelin.cfg");
-    }
+    site.run(
+        "host3#",
+        "mkdir -p /var/{lib,log}/nginx; nginx -g 'user zeppelin;' -c /shared/zeppelin.cfg &>/tmp/said || ! cat /tmp/said");
+    assertHas(site.at("host3", 80).as(1, "bob", "autumn").raw(1, "/notebook/" + sales), "100010");
     assertSafeDefaults(bob, sales);
 
     List<Manual.Command> crash = commands("kill-a-server");
@@ -222,6 +223,9 @@ public class FirstClusterIT {
     assertHas(site.run("host3#", "systemctl cat zeppelin"), "drain --wait --local /opt/zeppelin");
     assertLacks(
         site.run("host3#", "find /opt/zeppelin/conf /opt/zeppelin/cluster -user root"), "/");
+
+    assertHas(site.run("host1#", INIT + " --same-files"), "running already");
+    assertHas(site.run("host1$", homes), "There are no homes");
   }
 
   private void assertSafeDefaults(RealCluster bob, String sales) throws Exception {
