@@ -140,8 +140,8 @@ groups:
           summary: '{{ $labels.instance }} can store only {{ $value | humanize1024 }}B more of notes'
           description: Free disk space. A server with a full disk stores no notes.
 
-      # The last good backup is older than two intervals. Only if a server has
-      # zeppelin.cluster.backup.dir; the others report it while it is down.
+      # The last good backup is older than two intervals. If a server has
+      # zeppelin.cluster.backup.dir, default backups do not count.
       - alert: ZeppelinBackupOld
         expr: |
           min by (job) (zeppelin_cluster_backup_age_seconds)

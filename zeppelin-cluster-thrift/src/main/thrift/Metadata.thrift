@@ -433,6 +433,9 @@ struct PurgeEntry {}
 /** The site had no notes of its own before its paragraphs were confined. */
 struct NewSiteEntry {}
 
+/** The cluster has had logins, and no administrator has given them up. */
+struct HadLoginsEntry {}
+
 /** History that was deleted for lack of disk space. */
 struct HistoryCutEntry {
   /** For people, such as "the automatic versions of 2 notes". */
@@ -496,7 +499,8 @@ union EntryValue {
   51: RightSettingsEntry rightSettings,
   60: PurgeEntry purge,
   61: HistoryCutEntry historyCut,
-  70: NewSiteEntry newSite
+  70: NewSiteEntry newSite,
+  80: HadLoginsEntry hadLogins
 }
 
 /** A value with its place in history. */

@@ -81,7 +81,7 @@ public class DifferingServersCases {
   @Test
   public void aServerWithoutLoginsServesNobody() throws Exception {
     RealCluster nobody = SHARED.cluster();
-    restartSecond(null);
+    restartSecond(null, "ZEPPELIN_CLUSTER_LABELS=open");
     RealCluster max = nobody.await("a login", () -> nobody.as(1, "max", "pw"), any -> true);
     max.awaitState(2, "ONLINE");
     String note = max.await("a note", () -> max.note(1, "secret" + System.nanoTime()), id -> true);
@@ -96,6 +96,15 @@ public class DifferingServersCases {
       assertEquals(List.of(), browser.heard("NOTE"));
     }
     max.awaitHealth(1, "shiro.ini");
+
+    // It would not confine the process.
+    max.sampleSetting("unconfined", Map.of("zeppelin.cluster.placement.labels", "open"));
+    max.awaitSetting(1, "unconfined");
+    try {
+      assertHas(max.run(1, "%unconfined pid").text, "shiro.ini");
+    } finally {
+      max.delete(1, "/interpreter/setting/unconfined");
+    }
   }
 
   @Test

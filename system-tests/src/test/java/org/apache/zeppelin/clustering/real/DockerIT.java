@@ -219,7 +219,7 @@ public class DockerIT {
     // By accident, without the logins.
     type("cp -p " + old + "/secret . && docker compose up --build --detach").success();
     for (int server = 1; server <= SERVERS; server++) {
-      cluster.awaitReadiness(server, 500, "the cluster had logins");
+      cluster.awaitReadiness(server, 500, "the cluster requires a login");
       assertEquals(503, cluster.call(server, "GET", "/notebook/" + note, null).statusCode());
     }
     type("old=" + old + "\n" + page.blocks("Upgrade").get(0)).success();

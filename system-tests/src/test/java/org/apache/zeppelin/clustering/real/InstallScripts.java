@@ -29,8 +29,8 @@ import org.junit.Rule;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Runs distribution/bin/install.sh, which adds the module to a Zeppelin release, and
- * dev/uninstall.sh, which removes it, on the files of a release. Starts no servers.
+ * Runs distribution/bin/install.sh, which adds the module to a Zeppelin release, and uninstall.sh,
+ * which removes it, on the files of a release. Starts no servers.
  */
 public abstract class InstallScripts {
 

@@ -285,7 +285,7 @@ public class SurroundingsCases {
 
   /** Runs the command of the drop-in. Only its two directories are replaced. */
   private static String execStop(int server) throws Exception {
-    String bin = Path.of(System.getProperty("cluster.script")).getParent().toString();
+    String bin = InstallScripts.BIN.toString();
     List<String> command = new ArrayList<>(List.of("env", "ZEPPELIN_CONF_DIR=" + conf(server)));
     command.add("JAVA_HOME=" + System.getProperty("java.home"));
     command.add("JAVA_TOOL_OPTIONS=" + RealCluster.FAST_START + " -Djdk.net.hosts.file=" + hosts);

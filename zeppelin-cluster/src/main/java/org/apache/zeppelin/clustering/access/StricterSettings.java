@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.HadLoginsEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RightSettingsEntry;
 import org.apache.zeppelin.clustering.words.Words;
 
@@ -38,15 +39,12 @@ public final class StricterSettings {
   public static final String OWNER_ROLE = "zeppelin.notebook.default.owner.username";
   public static final String CRON_FOLDERS = "zeppelin.notebook.cron.folders";
 
-  /**
-   * Its value is {@link #PRESENT}, or missing. A server that had the file commits {@link #LOST}.
-   */
+  /** Its value is {@link #PRESENT}, or missing. */
   public static final String LOGINS = "conf/shiro.ini";
 
   public static final String PRESENT = "present";
   public static final String REMEDY = "Set the same value on all servers, and restart them";
 
-  private static final String LOST = "lost";
   private static final String FILE = "differing-rights.txt";
 
   private final Metadata metadata;
@@ -55,7 +53,7 @@ public final class StricterSettings {
 
   /**
    * @param own this server's values for the constants of this class, and for the admin role
-   * @param anonymous whether the administrator has given up the logins that this server had
+   * @param anonymous whether the administrator has given up the logins that the cluster had
    */
   public StricterSettings(Metadata metadata, Map<String, String> own, boolean anonymous) {
     this.anonymous = anonymous;
@@ -99,32 +97,24 @@ public final class StricterSettings {
 
   /** Why this server must serve nobody; empty if it may. The text names no other server. */
   public Optional<String> missingLogins() {
-    if (own.get(LOGINS).equals(PRESENT)) {
+    if (own.get(LOGINS).equals(PRESENT) || !requiresLogins(metadata.local())) {
       return Optional.empty();
     }
-    Set<String> all = values(LOGINS);
-    if (all.contains(PRESENT)) {
-      return Optional.of(
-          "This server has no conf/shiro.ini, but other servers require a login. Copy the file to"
-              + " this server, and restart it");
-    }
     return Optional.of(
-            "This server has no conf/shiro.ini, but the cluster had logins. Put the file back, and"
-                + " restart the server. To open all notes to everybody instead, set "
-                + Settings.ANONYMOUS
-                + "=true on all servers")
-        .filter(any -> all.contains(LOST) || hasLostLogins());
+        "This server has no conf/shiro.ini, but the cluster requires a login. Copy the file to this"
+            + " server, and restart it. To open all notes to everybody instead, set "
+            + Settings.ANONYMOUS
+            + "=true on all servers");
   }
 
-  private boolean hasLostLogins() {
-    return !anonymous
-        && !PRESENT.equals(own.get(LOGINS))
-        && metadata
-            .local()
-            .value(Schema.RIGHT_SETTINGS, metadata.serverId())
-            .map(former -> former.getSettings().get(LOGINS))
-            .filter(Set.of(PRESENT, LOST)::contains)
-            .isPresent();
+  /** True if a member has logins, or the cluster or its backup had them. */
+  public static boolean requiresLogins(MetadataView view) {
+    return view.has(Schema.HAD_LOGINS) || hasMemberWithLogins(view);
+  }
+
+  private static boolean hasMemberWithLogins(MetadataView view) {
+    return view.rows(Schema.RIGHT_SETTINGS).stream()
+        .anyMatch(row -> PRESENT.equals(row.value().getSettings().get(LOGINS)));
   }
 
   /**
@@ -170,10 +160,18 @@ public final class StricterSettings {
       return;
     }
     List<Command> commands = new ArrayList<>();
-    RightSettingsEntry entry = new RightSettingsEntry(new TreeMap<>(own));
-    if (hasLostLogins()) {
-      entry.putToSettings(LOGINS, LOST);
+    boolean logins = hasMemberWithLogins(view);
+    if (logins && !view.has(Schema.HAD_LOGINS)) {
+      if (view.supports(Schema.HAD_LOGINS)) {
+        commands.add(Schema.HAD_LOGINS.put(new HadLoginsEntry()));
+      } else if (!anonymous && !PRESENT.equals(own.get(LOGINS))) {
+        // Until the format is raised, only the former values show that the cluster had logins.
+        return;
+      }
+    } else if (!logins && anonymous && view.has(Schema.HAD_LOGINS)) {
+      commands.add(Schema.HAD_LOGINS.remove());
     }
+    RightSettingsEntry entry = new RightSettingsEntry(new TreeMap<>(own));
     if (view.value(Schema.RIGHT_SETTINGS, metadata.serverId()).filter(entry::equals).isEmpty()) {
       commands.add(Schema.RIGHT_SETTINGS.put(metadata.serverId(), entry));
     }

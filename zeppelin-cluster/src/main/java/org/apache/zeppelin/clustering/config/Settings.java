@@ -274,7 +274,7 @@ public final class Settings {
       SECURITY
           .perServer("zeppelin.cluster.anonymous", Types.FLAG, "false")
           .text(
-              "true: the server serves users without conf/shiro.ini although it had that file."
+              "true: the server serves users without conf/shiro.ini although the cluster had logins."
                   + " Once all servers do, everybody can read all notes and run code.");
 
   public static final Setting<Boolean> INTERPRETER_CONFINE =

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.install;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,14 +21,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.files.PrivateFiles;
 
 /**
  * Gives Zeppelin's directory of notes the files of the plain copy, so that a site's own backup job
  * reads the present notes. It deletes or overwrites only the files that it has written. Any other
  * file stays until {@link Reviewer} releases it, and then moves to {@link #ASIDE}. Thread-safe.
  *
- * <p>The file {@link #LIST} has the id of the writing server, because servers can share the
- * directory. Its other lines have the time and the note id of each written file.
+ * <p>The file {@link #LIST} names the writing server, because servers can share the directory, and
+ * the directory's inode, because people copy it. Its other lines have the time and the note id of
+ * each written file.
  */
 public final class NotebookUpdates {
 
@@ -44,6 +48,7 @@ public final class NotebookUpdates {
   private final Map<Path, Long> written = new HashMap<>();
   private final Map<Path, Long> released = new HashMap<>();
 
+  private long writtenBytes;
   private boolean reviewed;
 
   /** Looks at the files of others. */
@@ -80,6 +85,7 @@ public final class NotebookUpdates {
         (lines.contains(line(name, millis)) ? written : foreign).put(name, millis);
       }
     }
+    writtenBytes = written.keySet().stream().mapToLong(this::size).sum();
     released.clear();
     reviewer.release(foreign).forEach(name -> released.put(name, foreign.get(name)));
     reviewed = true;
@@ -92,6 +98,7 @@ public final class NotebookUpdates {
    * @param copy the directory of the plain copy, which must not change meanwhile
    * @param files the times of its files, by their relative names
    * @param exists whether the cluster has the note with this id; the copy can still lack it
+   * @throws IOException for the first note that has failed; the others were tried
    */
   public synchronized void follow(Path copy, Map<Path, Long> files, Predicate<String> exists)
       throws IOException {
@@ -111,12 +118,31 @@ public final class NotebookUpdates {
     if ((due.isEmpty() && outdated.isEmpty()) || !announce(due)) {
       return;
     }
-    // First, so that a purge reaches these files also on a full disk.
-    for (Path name : outdated) {
-      remove(name);
+    List<IOException> failures = new ArrayList<>();
+    // The removals first, so that a purge reaches these files also on a full disk.
+    for (Path name : Iterables.concat(outdated, due.keySet())) {
+      try {
+        requireInside(name);
+        if (due.containsKey(name)) {
+          write(copy.resolve(name), name, due.get(name));
+        } else {
+          remove(name);
+        }
+      } catch (IOException e) {
+        failures.add(e);
+      }
     }
-    for (Map.Entry<Path, Long> file : due.entrySet()) {
-      write(copy.resolve(file.getKey()), file.getKey(), file.getValue());
+    if (!failures.isEmpty()) {
+      throw failures.get(0);
+    }
+  }
+
+  private void requireInside(Path name) throws IOException {
+    for (Path folder = name.getParent(); folder != null; folder = folder.getParent()) {
+      if (Files.isSymbolicLink(directory.resolve(folder))) {
+        throw new IOException(
+            directory.resolve(folder) + " is a link, behind which no note is updated. Remove it");
+      }
     }
   }
 
@@ -126,11 +152,12 @@ public final class NotebookUpdates {
     if (isOfAnotherServer(former)) {
       return false;
     }
-    if (former.isEmpty()) {
+    if (former.isEmpty()
+        && Files.getOwner(directory).getName().equals(System.getProperty("user.name"))) {
       // It gets private notes, and paragraphs can run as other accounts.
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
     }
-    List<String> lines = new ArrayList<>(List.of(serverId));
+    List<String> lines = new ArrayList<>(List.of(serverId + inode()));
     written.forEach((name, millis) -> lines.add(line(name, millis)));
     due.forEach((name, millis) -> lines.add(line(name, millis)));
     disk.replace(
@@ -139,12 +166,19 @@ public final class NotebookUpdates {
   }
 
   private void write(Path source, Path name, long millis) throws IOException {
-    if (directory.toFile().getUsableSpace() - Files.size(source) < freeMinBytes) {
-      throw new IOException("the disk with " + directory + " is full");
+    // The files take at most half of the room, which the cluster's own data may need.
+    long grown = Files.size(source) - (written.containsKey(name) ? size(name) : 0);
+    if (grown > 0
+        && directory.toFile().getUsableSpace() - grown - freeMinBytes < writtenBytes + grown) {
+      throw new IOException("the disk with " + directory + " has too little room");
     }
-    Path unfinished = directory.resolve(DurableFiles.UNFINISHED + "note");
+    Path unfinished = directory.resolve(DurableFiles.UNFINISHED + serverId.replaceAll("\\W", "_"));
     try {
       Files.copy(source, unfinished, StandardCopyOption.REPLACE_EXISTING);
+      // Otherwise the directory decides, which an administrator can open for the group of a job.
+      if (Files.getPosixFilePermissions(directory).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+        PrivateFiles.make(unfinished);
+      }
       Files.setLastModifiedTime(unfinished, FileTime.fromMillis(millis));
       disk.flushFile(unfinished);
       if (released.containsKey(name)) {
@@ -154,6 +188,7 @@ public final class NotebookUpdates {
         Files.createDirectories(directory.resolve(name).getParent());
         disk.move(unfinished, directory.resolve(name));
         written.put(name, millis);
+        writtenBytes += grown;
       }
     } finally {
       Files.deleteIfExists(unfinished);
@@ -164,6 +199,7 @@ public final class NotebookUpdates {
     Path file = directory.resolve(name);
     if (isReplaceable(name) && Files.exists(file)) {
       if (written.containsKey(name)) {
+        writtenBytes -= size(name);
         Files.delete(file);
       } else {
         Path kept = directory.resolve(ASIDE).resolve(name);
@@ -178,9 +214,7 @@ public final class NotebookUpdates {
     released.remove(name);
     // The name of a folder is part of a removed note's path. Only an empty one can be deleted.
     for (Path folder = name.getParent(); folder != null; folder = folder.getParent()) {
-      if (!Files.isSymbolicLink(directory.resolve(folder))) {
-        directory.resolve(folder).toFile().delete();
-      }
+      directory.resolve(folder).toFile().delete();
     }
   }
 
@@ -200,8 +234,20 @@ public final class NotebookUpdates {
     return Files.exists(file) ? Files.readAllLines(file) : List.of();
   }
 
-  private boolean isOfAnotherServer(List<String> list) {
-    return !list.isEmpty() && !list.get(0).equals(serverId) && isMember.test(list.get(0));
+  private boolean isOfAnotherServer(List<String> list) throws IOException {
+    if (list.isEmpty() || !list.get(0).endsWith(inode())) {
+      return false;
+    }
+    String writer = list.get(0).replaceFirst(" .*", "");
+    return !writer.equals(serverId) && isMember.test(writer);
+  }
+
+  private String inode() throws IOException {
+    return " " + Files.getAttribute(directory, "unix:ino");
+  }
+
+  private long size(Path name) {
+    return directory.resolve(name).toFile().length();
   }
 
   private long millis(Path name) throws IOException {

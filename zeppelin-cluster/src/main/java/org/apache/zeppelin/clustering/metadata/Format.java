@@ -47,6 +47,13 @@ public final class Format {
     return number >= REAL_FILES;
   }
 
+  /**
+   * Whether servers may write to Zeppelin's directory of notes. Release 0.6.0 reports each file.
+   */
+  public boolean updatesNotebook() {
+    return number >= REAL_FILES;
+  }
+
   /** Whether a version of a note may name its readers. */
   public boolean recordsVersionReaders() {
     return number >= SAFE_DEFAULTS;

@@ -38,6 +38,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
+import org.apache.zeppelin.clustering.metadata.wire.HadLoginsEntry;
 import org.apache.zeppelin.clustering.metadata.wire.HistoryCutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.IdleNoticeEntry;
@@ -116,6 +117,13 @@ public final class Schema {
           .backup(CARRIED)
           .writtenBy("zeppelin.folders")
           .about("the site had no notes of its own before its paragraphs were confined");
+
+  public static final Table<HadLoginsEntry> HAD_LOGINS =
+      table("site/logins", struct(HadLoginsEntry.class))
+          .since(Format.REAL_FILES)
+          .backup(CARRIED)
+          .writtenBy("access")
+          .about("the cluster has had logins, so a server without them serves nobody");
 
   public static final Table<String> LEADER =
       table("lock/leader", text())

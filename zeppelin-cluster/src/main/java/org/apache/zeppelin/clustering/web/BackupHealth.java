@@ -57,7 +57,7 @@ final class BackupHealth {
         Level.WARNING,
         title,
         (failure.isEmpty() ? "The next backup is overdue." : failure + ".") + place,
-        "Check zeppelin.cluster.backup.dir and the log of " + server + ".");
+        "Read the log of " + server + ". For another directory, set zeppelin.cluster.backup.dir.");
   }
 
   static Statement historyCut(HistoryCutEntry what) {

@@ -37,8 +37,9 @@ public final class HistoryRequests {
       ". Within two minutes, no running server has this in its data. It can remain in a note that"
           + " still has the text, in Zeppelin's log files, which have texts from REST calls and the"
           + " output of failed paragraphs, and in running interpreters, backups, clones, exported"
-          + " files, the Git mirror and the earlier versions of a bucket. By default, each server has"
-          + " the daily backups of the last two days in the folder backups of zeppelin.cluster.dir";
+          + " files, the Git mirror and the earlier versions of a bucket. Each server can have daily"
+          + " backups in the folder backups of zeppelin.cluster.dir, and the imported files in"
+          + " notebook/.before-cluster";
 
   private final Metadata metadata;
   private final Supplier<Notes> member;

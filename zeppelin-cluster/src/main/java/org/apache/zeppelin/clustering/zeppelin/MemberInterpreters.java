@@ -309,7 +309,7 @@ final class MemberInterpreters implements AutoCloseable {
             configured.config(),
             configured.config().get(Settings.CALL_TIMEOUT_MS)));
     services.servers().heartbeats().reportAttached(inPlace::attached);
-    SettingReadiness readiness = new SettingReadiness(manager, directory);
+    SettingReadiness readiness = new SettingReadiness(manager, directory, services.stricter());
     services.servers().heartbeats().reportNotReady(readiness::notReady);
     parts.add(
         new TakeoverCheck(

@@ -223,7 +223,8 @@ final class OwnNotes {
                     String store = metadata.local().value(Schema.NOTE_STORE).orElseThrow().getId();
                     // No job of the site reads a directory among the cluster's own data.
                     boolean updated =
-                        !directory.startsWith(services.config().get(Settings.DIR))
+                        metadata.local().format().updatesNotebook()
+                            && !directory.startsWith(services.config().get(Settings.DIR))
                             && new ImportMarker(directory)
                                 .claim(store, FormerPermissions::isExample);
                     former.check(store);

@@ -41,30 +41,35 @@ public class StricterSettingsTest {
     return new StricterSettings(metadata, values, anonymous);
   }
 
-  /** Starts the server, and returns why it serves nobody. */
-  private String start(String id, String logins, boolean anonymous) throws IOException {
+  /** Starts the server, and returns whether it serves users. */
+  private boolean start(String id, String logins, boolean anonymous) throws IOException {
     StricterSettings server = server(id, Map.of(StricterSettings.LOGINS, logins), anonymous);
-    String before = server.missingLogins().orElse("");
     server.publish(folder.getRoot().toPath());
-    assertEquals(before, server.missingLogins().orElse(""));
-    return before;
+    server.publish(folder.getRoot().toPath());
+    return server.missingLogins().isEmpty();
   }
 
   @Test
-  public void aClusterThatHadLoginsServesNobodyWithoutThemUntilAllServersAreToldTo()
-      throws IOException {
+  public void aClusterThatHadLoginsServesNobodyWithoutThemUntilItIsToldTo() throws IOException {
     log.commit(Command.raiseFormat(new RaiseFormatCommand(Format.SAFE_DEFAULTS, "0.6.0")));
-    assertEquals("", start("a", "missing", false));
-    assertEquals("", start("a", StricterSettings.PRESENT, false));
-    assertEquals("", start("b", StricterSettings.PRESENT, false));
+    assertTrue(start("a", "missing", false));
+    assertTrue(start("a", StricterSettings.PRESENT, false));
+    assertTrue(start("b", StricterSettings.PRESENT, false));
 
-    assertTrue(start("a", "missing", false).contains("other servers require a login"));
-    for (String server : List.of("b", "a", "b", "new")) {
-      assertTrue(server, start(server, "missing", false).contains("the cluster had logins"));
-    }
-    assertTrue(start("a", "missing", true).contains("the cluster had logins"));
-    assertEquals("", start("b", "missing", true));
-    assertEquals("", start("a", "missing", false));
+    // An upgrade that forgets the file.
+    assertFalse(start("a", "missing", false) || start("b", "missing", false));
+    log.commit(Command.raiseFormat(new RaiseFormatCommand(Format.REAL_FILES, "0.7.0")));
+    assertFalse(start("a", "missing", false) || start("b", "missing", false));
+
+    // A recovery under another name.
+    when(status.leading()).thenReturn(true);
+    when(status.servers()).thenReturn(List.of("c", "d"));
+    assertFalse(start("c", "missing", false));
+
+    assertTrue(start("d", StricterSettings.PRESENT, false));
+    assertFalse(start("c", "missing", true));
+    assertTrue(start("d", "missing", true));
+    assertTrue(start("c", "missing", false));
   }
 
   @Test

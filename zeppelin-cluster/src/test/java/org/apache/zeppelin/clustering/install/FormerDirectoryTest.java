@@ -3,10 +3,13 @@ package org.apache.zeppelin.clustering.install;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
@@ -117,6 +120,33 @@ public class FormerDirectoryTest {
   }
 
   @Test
+  public void nothingBehindALinkIsChangedAndOtherNotesGoOn() throws IOException {
+    Path outside = folder.newFolder().toPath();
+    Files.createSymbolicLink(notes.resolve("team"), outside);
+    write("team/theirs_T.zpln", 1);
+    NotebookUpdates updates = start("one");
+    copy("team/private_P.zpln", "secret", 10);
+    copy("old_A.zpln", "edited", 10);
+    assertTrue(
+        assertThrows(IOException.class, () -> follow(updates)).getMessage().contains("link"));
+    assertEquals(List.of("theirs_T.zpln"), List.of(outside.toFile().list()));
+    assertEquals("edited", Files.readString(notes.resolve("old_A.zpln")));
+  }
+
+  @Test
+  public void inADirectoryThatAllCanReadTheFilesArePrivate() throws IOException {
+    NotebookUpdates updates = start("one");
+    copy("old_A.zpln", "edited", 10);
+    follow(updates);
+    Files.setPosixFilePermissions(notes, PosixFilePermissions.fromString("rwxr-xr-x"));
+    copy("new_B.zpln", "secret", 11);
+    follow(updates);
+    assertEquals(
+        PosixFilePermissions.fromString("rw-------"),
+        Files.getPosixFilePermissions(notes.resolve("new_B.zpln")));
+  }
+
+  @Test
   public void oneMemberUpdatesASharedDirectory() throws IOException {
     NotebookUpdates one = start("one");
     NotebookUpdates two = start("two");
@@ -125,6 +155,13 @@ public class FormerDirectoryTest {
     copy("old_A.zpln", "second", 20);
     assertEquals("{kept/old_A={}, old_A=first}", follow(two));
     assertEquals("{kept/old_A={}, old_A=first}", follow(start("two")));
+    Path shared = notes;
+    notes = folder.newFolder().toPath();
+    for (String name : List.of("old_A.zpln", ".updated-files")) {
+      Files.copy(shared.resolve(name), notes.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+    assertEquals("a copy is not shared", "{old_A=second}", follow(start("two")));
+    notes = shared;
     members.remove("one");
     assertEquals("{kept/old_A={}, old_A=second}", follow(start("two")));
     assertEquals(List.of(), new InstallReport(files).lines());

@@ -29,6 +29,9 @@ public final class BackupReport {
 
   private static final int FAILURE_CHARS = 1_000;
 
+  /** Follows the directory if no setting names it. */
+  static final String DEFAULT = " (the default)";
+
   private final String server;
   private final BackupState state;
 
@@ -77,6 +80,7 @@ public final class BackupReport {
       Collection<String> servers = metadata.status().servers();
       all(metadata.local()).stream()
           .filter(each -> !servers.contains(each.server) && !self.equals(each.server))
+          .filter(each -> each.isDefault() || !report.get().isDefault())
           .filter(each -> each.state.goodMillis() <= value.get().goodMillis())
           .forEach(each -> commands.add(Schema.BACKUPS.remove(each.server)));
     }
@@ -96,12 +100,16 @@ public final class BackupReport {
 
   /**
    * The reports of the servers that have a schedule. If none has one, those of removed servers: the
-   * backups must not end unnoticed with the server that wrote them.
+   * backups must not end unnoticed with the server that wrote them. Default backups count only if
+   * there are no others, whose failure they would hide.
    *
    * @param servers ids of the servers of the cluster
    */
   public static List<BackupReport> of(MetadataView view, Collection<String> servers) {
-    List<BackupReport> all = all(view);
+    List<BackupReport> all = new ArrayList<>(all(view));
+    if (!all.stream().allMatch(BackupReport::isDefault)) {
+      all.removeIf(BackupReport::isDefault);
+    }
     List<BackupReport> present =
         all.stream().filter(report -> servers.contains(report.server)).collect(Collectors.toList());
     return present.isEmpty() ? all : present;
@@ -112,6 +120,10 @@ public final class BackupReport {
     return reports.stream()
         .flatMap(report -> report.age(nowMillis).stream())
         .min(Comparator.naturalOrder());
+  }
+
+  private boolean isDefault() {
+    return directory().endsWith(DEFAULT);
   }
 
   public String server() {

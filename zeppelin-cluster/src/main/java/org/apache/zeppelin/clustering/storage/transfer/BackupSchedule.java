@@ -34,7 +34,7 @@ public final class BackupSchedule {
   private final int kept;
   private final Supplier<Optional<String>> folder;
   private final LongSupplier wallMillis;
-  private final boolean delayed;
+  private final boolean byDefault;
   private final long earliestMillis;
   private long dueMillis;
 
@@ -65,7 +65,7 @@ public final class BackupSchedule {
     this.kept = settings.get(Settings.BACKUP_KEPT);
     this.folder = folder;
     this.wallMillis = wallMillis;
-    this.delayed = settings.get(Settings.BACKUP_DIR).isEmpty();
+    this.byDefault = settings.get(Settings.BACKUP_DIR).isEmpty();
     this.earliestMillis = wallMillis.getAsLong() + Math.min(DEFAULT_DELAY_MILLIS, intervalMillis);
   }
 
@@ -104,7 +104,7 @@ public final class BackupSchedule {
   }
 
   private boolean isEarly(long nowMillis) {
-    return delayed && isWithin(earliestMillis - nowMillis);
+    return byDefault && isWithin(earliestMillis - nowMillis);
   }
 
   /** False while the first default backup is not due yet. */
@@ -157,6 +157,11 @@ public final class BackupSchedule {
 
   /** The state after the last {@link #run}, or during its backup. */
   public BackupReport report(String server) {
-    return new BackupReport(server, goodMillis, intervalMillis, failure, directory.toString());
+    return new BackupReport(
+        server,
+        goodMillis,
+        intervalMillis,
+        failure,
+        directory + (byDefault ? BackupReport.DEFAULT : ""));
   }
 }

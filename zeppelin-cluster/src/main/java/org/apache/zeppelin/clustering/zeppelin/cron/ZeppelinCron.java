@@ -193,6 +193,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
   private boolean mayFire(String noteId) {
     if (!configuration.isZeppelinNotebookCronEnable()
         || !present(noteId)
+        || services.stricter().missingLogins().isPresent()
         || Rehearsal.isOn(services.metadata().local())) {
       return false;
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -17,10 +18,16 @@ import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 @TouchesZeppelin("start no process without the libraries of its interpreter")
 public final class SettingReadiness {
 
+  /** It would not confine the process. */
+  static final String WITHOUT_LOGINS = "has no conf/shiro.ini, but the cluster requires a login";
+
   private final InterpreterSettingManager settings;
   private final LaunchDirectory directory;
+  private final StricterSettings rights;
 
-  public SettingReadiness(InterpreterSettingManager settings, LaunchDirectory directory) {
+  public SettingReadiness(
+      InterpreterSettingManager settings, LaunchDirectory directory, StricterSettings rights) {
+    this.rights = rights;
     this.settings = settings;
     this.directory = directory;
   }
@@ -32,8 +39,10 @@ public final class SettingReadiness {
   public Map<String, String> notReady() {
     Map<String, String> reasons = new HashMap<>();
     for (InterpreterSetting setting : settings.get()) {
-      directory
-          .obstacle(setting)
+      rights
+          .missingLogins()
+          .map(any -> WITHOUT_LOGINS)
+          .or(() -> directory.obstacle(setting))
           .or(() -> obstacle(setting))
           .ifPresent(reason -> reasons.put(setting.getId(), reason));
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.thrift.TException;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.hooks.ServerSecrets;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
@@ -114,6 +115,9 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     Set<Long> older = ProcessIdentity.all(group.getId(), eventPort);
     InterpreterSetting setting = group.getInterpreterSetting();
     SettingReadiness.require(setting);
+    if (!confinement.hasLogins() && StricterSettings.requiresLogins(metadata.local())) {
+      throw new IOException("This server " + SettingReadiness.WITHOUT_LOGINS);
+    }
     libraries.renew(
         new ProcessRef(group.getId(), epoch),
         Stream.ofNullable(setting.getDependencies())

@@ -53,6 +53,18 @@ public class BackupReportTest {
   }
 
   @Test
+  public void defaultBackupsHideNeitherTheFailureNorTheEndOfOthers() {
+    String directory = "/cluster/backups" + BackupReport.DEFAULT;
+    publish("b:1", Optional.of(new BackupReport("b:1", 8_000, 60_000, "", directory)));
+    assertEquals(List.of("b:1"), writers());
+    publish("a:1", 1_000, "The disk is full");
+    assertEquals(Optional.of(Duration.ofSeconds(8)), BackupReport.newest(reports(), 9_000));
+    servers = List.of("b:1");
+    publish("b:1", Optional.of(new BackupReport("b:1", 8_500, 60_000, "", directory)));
+    assertEquals(List.of("a:1"), writers());
+  }
+
+  @Test
   public void onlyChangesAreCommitted() {
     publish("b:1", Optional.empty());
     publish("a:1", 1_000, "");
