@@ -224,8 +224,9 @@
   <property>
     <name>zeppelin.cluster.anonymous</name>
     <value>false</value>
-    <description>Per server. true: the server serves users without conf/shiro.ini although it had
-      that file. Once all servers do, everybody can read all notes and run code.</description>
+    <description>Per server. true: the server serves users without conf/shiro.ini although the
+      cluster had logins. Once all servers do, everybody can read all notes and run
+      code.</description>
   </property>
   <property>
     <name>zeppelin.cluster.interpreter.confine</name>

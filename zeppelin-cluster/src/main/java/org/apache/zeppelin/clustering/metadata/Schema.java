@@ -119,7 +119,7 @@ public final class Schema {
           .about("the site had no notes of its own before its paragraphs were confined");
 
   public static final Table<HadLoginsEntry> HAD_LOGINS =
-      table("site/logins", struct(HadLoginsEntry.class))
+      table("had/logins", struct(HadLoginsEntry.class))
           .since(Format.REAL_FILES)
           .backup(CARRIED)
           .writtenBy("access")
