@@ -21,8 +21,13 @@ case ${ZEPPELIN_ANGULAR_WAR:-} in *$'\n'* | */confined/* | */paragraphs/*)
   ZEPPELIN_ANGULAR_WAR=$(find "$ZEPPELIN_HOME/" -maxdepth 1 -name 'zeppelin-web-angular*.war') ;;
 esac
 
-# The server loads classes from its working directory, so it leaves one where paragraphs may write.
-if $zeppelin_cluster_server && [[ -e $ZEPPELIN_CONF_DIR/shiro.ini && $zeppelin_cluster_script != common.sh ]]; then
+# A member loads classes from its working directory, so it leaves one where paragraphs may write. The
+# paragraphs of a Zeppelin without zeppelin.cluster.addr need that directory.
+if $zeppelin_cluster_server && [[ -e $ZEPPELIN_CONF_DIR/shiro.ini && $zeppelin_cluster_script != common.sh ]] &&
+  { [[ -n ${ZEPPELIN_CLUSTER_ADDR:-} || "${JAVA_OPTS:-} ${ZEPPELIN_JAVA_OPTS:-}" == *-Dzeppelin.cluster.addr=* ]] ||
+    grep -qs '^  export ZEPPELIN_CLUSTER_ADDR=' "$ZEPPELIN_CONF_DIR/zeppelin-cluster-env.sh" ||
+    { tr -d '[:space:]' <"$ZEPPELIN_CONF_DIR/zeppelin-site.xml"; } 2>/dev/null | sed 's|</name><value></value>||g' |
+    grep -F '>zeppelin.cluster.addr</name>' >/dev/null; }; then
   for zeppelin_cluster_name in ZEPPELIN_{HOME,CONF_DIR,LOG_DIR,PID_DIR,WAR,ANGULAR_WAR} JAVA_HOME; do
     [[ ${!zeppelin_cluster_name:-/} == /* ]] ||
       export "$zeppelin_cluster_name=$PWD/${!zeppelin_cluster_name}"

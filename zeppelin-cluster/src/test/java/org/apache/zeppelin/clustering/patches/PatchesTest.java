@@ -146,7 +146,11 @@ public class PatchesTest {
 
   /** Returns the options for Java that a script of this name gets from the patched common.sh. */
   private String optionsOf(String script) throws Exception {
-    write(script, "set -e; . $ZEPPELIN_HOME/bin/common.sh; echo $JAVA_OPTS");
+    return variableOf(script, "JAVA_OPTS");
+  }
+
+  private String variableOf(String script, String name) throws Exception {
+    write(script, "set -e; cd /; . $ZEPPELIN_HOME/bin/common.sh; echo $" + name);
     ProcessBuilder builder = new ProcessBuilder("bash", source.getRoot() + "/" + script);
     builder.environment().put("ZEPPELIN_HOME", source.getRoot().toString());
     builder.environment().remove("JAVA_OPTS");
@@ -170,6 +174,31 @@ public class PatchesTest {
     String options = optionsOf("bin/zeppelin.sh");
     assertTrue(options, options.matches(".*-XX:\\+DisableAttachMechanism .* -Dusers"));
     assertEquals("-Dusers", optionsOf("bin/interpreter.sh"));
+  }
+
+  /** The relative paths of a plain Zeppelin's paragraphs begin there. */
+  @Test
+  public void onlyAMemberLeavesItsWorkingDirectory() throws Exception {
+    writeSource("using-source-tree");
+    write("conf/shiro.ini", "");
+    write("conf/zeppelin-env.sh", "");
+    apply(0, "is applied");
+    String ours = "bin/zeppelin-cluster-server.sh";
+    write(ours, Files.readString(ROOT.resolve("distribution").resolve(ours)));
+    write("conf/zeppelin-site.xml", "<name>zeppelin.cluster.addr</name>\n  <value></value>");
+    assertEquals("/", variableOf("bin/zeppelin.sh", "PWD"));
+
+    for (List<String> setting :
+        List.of(
+            List.of("zeppelin-site.xml", "<name>zeppelin.cluster.addr</name>\n <value>a:1</value>"),
+            List.of("zeppelin-env.sh", "export ZEPPELIN_CLUSTER_ADDR=a:1"),
+            List.of("zeppelin-env.sh", "ZEPPELIN_JAVA_OPTS=-Dzeppelin.cluster.addr=a:1"),
+            List.of("zeppelin-cluster-env.sh", "  export ZEPPELIN_CLUSTER_ADDR='a:1'"))) {
+      write("conf/" + setting.get(0), setting.get(1));
+      assertEquals(
+          setting.get(1), source.getRoot().toString(), variableOf("bin/zeppelin.sh", "PWD"));
+      write("conf/" + setting.get(0), "");
+    }
   }
 
   @Test
