@@ -207,7 +207,7 @@ public class FirstClusterIT {
         WITHOUT_LOGIN + balancer.get(0).text.replace("haproxy", "nginx") + "; cp *.cfg /shared");
     site.run(
         "host3#",
-        "mkdir -p /var/{lib,log}/nginx; nginx -g 'user zeppelin;' -c /shared/zeppelin.cfg &>/tmp/said || ! cat /tmp/said");
+        "mkdir -p /var/{lib,log}/nginx; nginx -g 'user zeppelin root;' -c /shared/zeppelin.cfg &>/tmp/said || ! cat /tmp/said");
     assertHas(site.at("host3", 80).as(1, "bob", "autumn").raw(1, "/notebook/" + sales), "100010");
     assertSafeDefaults(bob, sales);
 
