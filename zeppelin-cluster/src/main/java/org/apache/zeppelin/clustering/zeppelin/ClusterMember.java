@@ -92,7 +92,9 @@ final class ClusterMember implements MemberNotes.Later {
     // Notes
     notes = make.notes(this);
     MemberPages pages = notes.pages;
-    broadcasts = new Broadcasts(pages.browsers::isRemote, notes.open::sendTogether);
+    broadcasts =
+        new Broadcasts(
+            pages.browsers::isRemote, notes.open::sendTogether, services.servers().reconciler());
     history = make.history(notes);
     search = make.search(notes);
     jobs = make.jobs(notes);

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteConnections;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.socket.ConnectionManager;
@@ -35,14 +36,17 @@ public final class Broadcasts {
   private final AtomicLongArray begun = new AtomicLongArray(COUNTERS);
   private final Predicate<NotebookSocket> remote;
   private final Consumer<Runnable> together;
+  private final CollaborationStatus collaboration;
 
   /**
    * @param remote true for a page that is connected to another server
    * @param together runs an action whose messages go to each other server in one call
    */
-  public Broadcasts(Predicate<NotebookSocket> remote, Consumer<Runnable> together) {
+  public Broadcasts(
+      Predicate<NotebookSocket> remote, Consumer<Runnable> together, Reconciler reconciler) {
     this.remote = remote;
     this.together = together;
+    this.collaboration = new CollaborationStatus(together, reconciler);
   }
 
   /**
@@ -51,8 +55,12 @@ public final class Broadcasts {
    * @param except the page that must not get it; null for none
    */
   public void send(ConnectionManager connections, String noteId, Message message, Object except) {
-    Broadcast broadcast = new Broadcast(connections, noteId, message);
     NoteConnections.tellWatchers(connections, noteId, message);
+    if (message.op == Message.OP.COLLABORATIVE_MODE_STATUS) {
+      collaboration.changed(connections, noteId, message);
+      return;
+    }
+    Broadcast broadcast = new Broadcast(connections, noteId, message);
     Map<Boolean, List<NotebookSocket>> byRemote =
         NoteConnections.of(connections, noteId).stream()
             .filter(page -> !page.equals(except))

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.socket.ConnectionManager;
@@ -59,6 +60,14 @@ public final class NoteConnections {
     Map<String, Collection<NotebookSocket>> table = table(connections);
     synchronized (table) {
       return new ArrayList<>(table.getOrDefault(noteId, List.of()));
+    }
+  }
+
+  /** Passes the connections that show the note to a short action, during which they stay. */
+  public static void use(
+      ConnectionManager connections, String noteId, Consumer<List<NotebookSocket>> action) {
+    synchronized (table(connections)) {
+      action.accept(of(connections, noteId));
     }
   }
 

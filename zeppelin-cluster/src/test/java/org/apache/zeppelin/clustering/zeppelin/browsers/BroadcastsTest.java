@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.apache.zeppelin.clustering.threads.Action;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteAnswers;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
@@ -37,8 +38,9 @@ public class BroadcastsTest {
   private final Note note = new Note();
   private final List<Page> pages = new ArrayList<>();
   private final Connections connections = new Connections();
+  private final ManualReconciler background = new ManualReconciler();
   private final Broadcasts broadcasts =
-      new Broadcasts(page -> ((Page) page).remote, this::together);
+      new Broadcasts(page -> ((Page) page).remote, this::together, background.reconciler);
   private boolean together;
 
   private void together(Runnable sending) {
