@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.probe.PortRange;
 import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
@@ -32,6 +33,9 @@ import org.apache.zeppelin.clustering.words.Words;
  * hide no failures with another. Thread-safe; it holds no lock while an operation runs.
  */
 public final class Operations {
+
+  /** After this time, a step of background work counts as hanging, unless it has its own limit. */
+  public static final long STEP_HANGS_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
   private static final int MAX_SUBJECTS = 1_000;
   private static final int MAX_REPORTS = 3;
@@ -160,6 +164,7 @@ public final class Operations {
   /** The attempts in {@link #count} and {@link #watchStep}, the oldest first. */
   private final Queue<Attempt> unfinished = new ConcurrentLinkedQueue<>();
 
+  private volatile Supplier<Map<String, Long>> schedulers = Map::of;
   private long since;
 
   /**
@@ -318,6 +323,15 @@ public final class Operations {
     }
   }
 
+  /**
+   * Also reports the steps that hang on threads outside of the reconciler.
+   *
+   * @param busyNanos how long the present step of each thread runs; must not block
+   */
+  public void watchSchedulers(Supplier<Map<String, Long>> busyNanos) {
+    schedulers = busyNanos;
+  }
+
   private Optional<Spell> spell(Kind kind, String key, long now) {
     return Optional.ofNullable(spells.get(kind).get(key)).filter(spell -> !spell.isOver(now));
   }
@@ -351,16 +365,19 @@ public final class Operations {
   }
 
   private Stream<FailingOperation> hanging(Kind kind, long now) {
-    return unfinished.stream()
-        .filter(attempt -> attempt.kind == kind && now - attempt.begin() >= attempt.hangingNanos)
-        .map(
-            attempt ->
-                new FailingOperation(
-                    kind.word(),
-                    attempt.subject,
-                    1,
-                    TimeUnit.NANOSECONDS.toMillis(now - attempt.begun),
-                    "The operation hangs"));
+    Map<String, Long> threads = kind == Kind.BACKGROUND ? schedulers.get() : Map.of();
+    return Stream.concat(
+        unfinished.stream()
+            .filter(it -> it.kind == kind && now - it.begin() >= it.hangingNanos)
+            .map(it -> hangs(kind, it.subject, now - it.begun)),
+        threads.entrySet().stream()
+            .filter(it -> it.getValue() >= TimeUnit.MILLISECONDS.toNanos(STEP_HANGS_MILLIS))
+            .map(it -> hangs(kind, it.getKey(), it.getValue())));
+  }
+
+  private static FailingOperation hangs(Kind kind, String subject, long nanos) {
+    return new FailingOperation(
+        kind.word(), subject, 1, TimeUnit.NANOSECONDS.toMillis(nanos), "The operation hangs");
   }
 
   /** A message for users often leaves out the root cause. */

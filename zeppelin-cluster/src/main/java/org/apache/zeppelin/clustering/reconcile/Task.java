@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.RowChange;
@@ -35,7 +36,6 @@ public final class Task implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Task.class);
   private static final long END_MILLIS = 5_000;
-  private static final long HANGS_MILLIS = TimeUnit.MINUTES.toMillis(5);
   private static final long LENGTHY_MILLIS = TimeUnit.HOURS.toMillis(6);
 
   /** A round waits in the queue like a key. */
@@ -53,7 +53,7 @@ public final class Task implements AutoCloseable {
 
   private volatile Supplier<? extends Collection<String>> dueKeys;
   private volatile LogTrigger log;
-  private volatile long hangsMillis = HANGS_MILLIS;
+  private volatile long hangsMillis = Operations.STEP_HANGS_MILLIS;
   private int parallel = 1;
   private long firstPauseMillis = 500;
   private long longestPauseMillis = 15_000;

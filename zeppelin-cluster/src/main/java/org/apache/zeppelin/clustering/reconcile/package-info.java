@@ -29,6 +29,7 @@
  * while the JVM cannot create a thread. Elections, timeouts and certificates are below the
  * reconciler, which needs the metadata. {@code RetryQueue} commits in a strict order, also after
  * the reconciler has closed. Heartbeats of pages, firings and saves are due at fixed times, and no
- * state says when a single event of a login or a warm-up is due.
+ * state says when a single event of a login or a warm-up is due. Health names a step that hangs on
+ * such a thread too.
  */
 package org.apache.zeppelin.clustering.reconcile;

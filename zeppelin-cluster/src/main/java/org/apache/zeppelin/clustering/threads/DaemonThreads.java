@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.threads;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -73,7 +74,7 @@ public final class DaemonThreads {
    * it also works while the JVM cannot create one. A shutdown drops its delayed tasks.
    */
   public static ScheduledExecutorService scheduler(String name) {
-    ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1);
+    ScheduledThreadPoolExecutor executor = new Scheduler(name);
     ThreadFactory threads = detached(name);
     executor.setThreadFactory(
         work -> {
@@ -85,6 +86,11 @@ public final class DaemonThreads {
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     executor.prestartCoreThread();
     return executor;
+  }
+
+  /** How long the present task of each busy {@link #scheduler} of this JVM runs, by its name. */
+  public static Map<String, Long> busyNanos() {
+    return Scheduler.busyNanos();
   }
 
   /** A full heap ends the thread while it waits for a task, and prevents its replacement. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,15 @@ public class OperationsTest {
     return operations.failing().stream()
         .map(FailingOperation::getSubject)
         .collect(Collectors.toList());
+  }
+
+  @Test
+  public void aStepThatHangsOnAThreadOfItsOwnIsNamed() {
+    long limit = TimeUnit.MILLISECONDS.toNanos(Operations.STEP_HANGS_MILLIS);
+    operations.watchSchedulers(() -> Map.of("ticks", limit, "slow", limit - 1));
+    assertEquals(
+        List.of(new FailingOperation("background", "ticks", 1, 300_000, "The operation hangs")),
+        operations.failing());
   }
 
   @Test

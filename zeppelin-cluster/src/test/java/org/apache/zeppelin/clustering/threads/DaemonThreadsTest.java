@@ -38,6 +38,17 @@ public class DaemonThreadsTest {
   }
 
   @Test
+  public void aSchedulerIsBusyOnlyWhileATaskRuns() throws Exception {
+    ScheduledExecutorService scheduler = DaemonThreads.scheduler("watched");
+    assertNull(DaemonThreads.busyNanos().get("watched"));
+    long before = System.nanoTime();
+    long busy = scheduler.submit(() -> DaemonThreads.busyNanos().get("watched")).get();
+    assertTrue("counted from the begin of the task", busy <= System.nanoTime() - before);
+    DaemonThreads.end(scheduler);
+    assertNull(DaemonThreads.busyNanos().get("watched"));
+  }
+
+  @Test
   public void aTaskWaitsUntilTheJvmHasAThread() throws Exception {
     for (ExecutorService pool :
         List.of(

@@ -392,6 +392,7 @@ public final class ClusterServices {
   public void openSession() {
     directoryChecked.thenRun(servers::start);
     watchdog.start();
+    servers.operations().watchSchedulers(DaemonThreads::busyNanos);
     PeerProbe probe = new PeerProbe(servers, new Peers(metadata, clients), clients);
     for (Runnable each : List.of(probe, new WebProbe(servers.operations(), () -> webThreads))) {
       DaemonThreads.repeat(
