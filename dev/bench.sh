@@ -37,6 +37,12 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                               machines, with a real Hadoop. Needs root, and the launcher for YARN
                  cold, spark and yarn need SPARK_HOME, and --zeppelin with a release that has %spark.
                  Spark 3.5 needs Java 17 in JAVA_HOME
+  crowd          500 connected pages of 20 users open one small note at once, and the slowest edit
+                 of another note meanwhile: on a cluster of one server and of three; compared with
+                 one plain Zeppelin. A crowd with a large note is the row readers of start
+  fresh          servers that Zeppelin's scripts start on machines, with the JVM options that ship:
+                 first start, restart of one server, and edits by REST in its first minute;
+                 compared with one plain Zeppelin. Needs root; takes 4 minutes a round
   pages          Chromium opens a note of 60 paragraphs through nginx and HAProxy: bytes of the first
                  visit, and its processor time for that and for a rename; compared with one plain
                  Zeppelin. Needs chromedriver, nginx, haproxy and --zeppelin with 0.12 or later
@@ -80,9 +86,9 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  drained, crashes or loses power; compared with the same without a fault. Needs
                  root, chromedriver, nginx and haproxy
 
-  --rounds N     number of rounds (default: 5; everyday: 3; failover: 10; compute: 1; tree: 9;
-                 typing: 4); for soak, the minutes with pauses (default: 60); for schedules, the
-                 number of notes (default: 1000)
+  --rounds N     number of rounds (default: 5; crowd, everyday and fresh: 3; failover: 10;
+                 compute: 1; tree: 9; typing: 4); for soak, the minutes with pauses (default: 60);
+                 for schedules, the number of notes (default: 1000)
   --notes N,N    the numbers of notes for everyday (default: 2000,20000) and for tree (default:
                  2000,20000,100000)
   --processes PERCENT  with schedules: share of the notes that start an interpreter process
@@ -94,7 +100,7 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
   --fsync N,N    with team: the milliseconds that are added to each fsync (default: 0,5)
   --warm-up N    with team: the longest warm-up before "settled", in seconds (default: 900)
   --md           with team: run %md instead of %python
-  --module JAR   with everyday, start, team and tree: the cluster has this build
+  --module JAR   with crowd, everyday, fresh, start, team and tree: the cluster has this build
   --rows A,B     with start: measure only these rows
   --tls          with metadata: compare a cluster with TLS and one without; team always uses TLS
   --zeppelin DIR  unpacked binary release for the servers (default: Zeppelin 0.10.0)
@@ -102,9 +108,9 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
   --dir DIR      folder for the files of the servers (default: target/bench); files of earlier
                  benchmarks are deleted
 
-In everyday, start, team and tree, users log in, the cluster has a secret (TLS), and the servers get
-the JVM options in ZEPPELIN_JAVA_OPTS. start and team run %python, or %sample if the release has
-none, and speak the protocol of the page script to the cluster.
+In crowd, everyday, fresh, start, team and tree, users log in, the cluster has a secret (TLS), and
+the servers get the JVM options in ZEPPELIN_JAVA_OPTS. start and team run %python, or %sample if the
+release has none. They and crowd speak the protocol of the page script to the cluster.
 
 Each figure is the median of the rounds, with the smallest and the largest. It is compared with a
 figure that was measured in the same run. Needs a build: mvn -DskipTests package. failover takes
@@ -146,7 +152,7 @@ case $what in
   typing) rounds=4 ;;
   pages) rounds=5 ;;
   compute) rounds=1 ;;
-  everyday) rounds=3 ;;
+  crowd | everyday | fresh) rounds=3 ;;
   tree) rounds=9 ;;
   team | soak) rounds=60 ;;
   schedules) rounds=1000 ;;
@@ -192,8 +198,8 @@ while (($#)); do
       ;;
     --module)
       (($# > 1)) || fail "$1 needs a value"
-      [[ $what =~ ^(everyday|start|team|tree)$ ]] ||
-        fail "--module can be used only with everyday, start, team and tree"
+      [[ $what =~ ^(crowd|everyday|fresh|start|team|tree)$ ]] ||
+        fail "--module can be used only with crowd, everyday, fresh, start, team and tree"
       [[ -f $2 ]] || fail "--module $2: there is no such file"
       module=$(cd -- "$(dirname -- "$2")" && pwd)/$(basename -- "$2")
       shift
@@ -251,6 +257,7 @@ if [[ $what == compute ]]; then
     fail "compute needs a release with %python: give its folder with --zeppelin"
   "$root/dev/machine.sh" check
 fi
+[[ $what != fresh ]] || "$root/dev/machine.sh" check
 if [[ $what == s3 ]]; then
   [[ -d $zeppelin/plugins/NotebookRepo/S3NotebookRepo ]] ||
     fail "s3 needs a release with the plugin S3NotebookRepo: give its folder with --zeppelin"

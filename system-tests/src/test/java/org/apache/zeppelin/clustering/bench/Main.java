@@ -7,9 +7,11 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.real.ComputeBench;
+import org.apache.zeppelin.clustering.real.CrowdBench;
 import org.apache.zeppelin.clustering.real.DistantBench;
 import org.apache.zeppelin.clustering.real.EverydayBench;
 import org.apache.zeppelin.clustering.real.FailoverBench;
+import org.apache.zeppelin.clustering.real.FreshBench;
 import org.apache.zeppelin.clustering.real.HistoryBench;
 import org.apache.zeppelin.clustering.real.PagesBench;
 import org.apache.zeppelin.clustering.real.RoundTripBench;
@@ -59,6 +61,12 @@ public final class Main {
       case "start":
         new StartBench(dir, rounds, report, option)
             .run(!System.getProperty("bench.servers").equals("3"));
+        break;
+      case "crowd":
+        new CrowdBench(dir, rounds, report).run();
+        break;
+      case "fresh":
+        new FreshBench(dir, rounds, report).run();
         break;
       case "compute":
         new ComputeBench(dir, rounds, report).run();

@@ -25,10 +25,17 @@ final class BenchServers {
    */
   static RealCluster up(Path dir, int servers, String jvmOptions, List<String> options)
       throws IOException, InterruptedException {
+    return up(dir, servers, servers == 1, jvmOptions, options);
+  }
+
+  /** Can also start a cluster of one server. */
+  static RealCluster up(
+      Path dir, int servers, boolean plain, String jvmOptions, List<String> options)
+      throws IOException, InterruptedException {
     Path shiro = Files.createDirectories(dir).resolve("shiro.ini");
     List<String> all = new ArrayList<>(options);
     all.addAll(List.of("--shiro", shiro.toString()));
-    if (servers == 1) {
+    if (plain) {
       Logins.write(shiro);
       all.add("--plain");
     } else {

@@ -183,6 +183,9 @@ public final class StartBench {
       cluster.details.forEach(Runnable::run);
     }
     measured.forEach(figure -> report.atMostTimes(figure.text, figure.goal));
+    if (chosen.contains(Row.READERS)) {
+      report.atMost(Figure.RENAME.text, 5_000);
+    }
   }
 
   /** Reads Spark's files, so that the side that is first does not have to get them from disk. */

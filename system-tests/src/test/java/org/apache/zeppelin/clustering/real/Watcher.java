@@ -103,11 +103,16 @@ final class Watcher implements AutoCloseable {
 
   /** Opens the note, and returns when it arrived ({@link System#nanoTime}). */
   long open(String noteId) throws IOException, InterruptedException {
+    return at(opening(noteId));
+  }
+
+  /** Like {@link #open}, without waiting. */
+  CompletableFuture<Long> opening(String noteId) {
     CompletableFuture<Long> open = next("\"op\":\"NOTE\"", noteId);
     JsonObject note = new JsonObject();
     note.addProperty("id", noteId);
     say("GET_NOTE", note);
-    return at(open);
+    return open;
   }
 
   /** Sends a new text of the paragraph, as the page does shortly after the user has typed. */
