@@ -66,7 +66,7 @@ public final class CrowdBench extends Bench {
       Site site = new Site(BenchServers.administrator(zeppelin, servers), tickets, plain);
       List<Waits> all = new ArrayList<>();
       for (int round = 0; round < rounds; round++) {
-        Waits waits = site.crowd();
+        Waits waits = site.crowd(round + 1 < rounds);
         all.add(waits);
         System.err.printf("%s: %.0f ms, an edit %.0f ms%n", home, waits.opening, waits.edit);
       }
@@ -88,7 +88,10 @@ public final class CrowdBench extends Bench {
       this.plain = plain;
     }
 
-    Waits crowd() throws Exception {
+    /**
+     * @param again true if a round follows, which the departure of the pages must not disturb
+     */
+    Waits crowd(boolean again) throws Exception {
       String dashboard = publicNote();
       String other = publicNote();
       String paragraph = admin.paragraphIds(OWNER, other).get(0);
@@ -117,10 +120,12 @@ public final class CrowdBench extends Bench {
         } while (!last.isDone());
         waits.opening = ServedNote.millis(Watcher.at(last) - begin);
 
-        // The departure is as much work, which must not run into the next round.
         CompletableFuture<Long> alone = first.next("COLLABORATIVE_MODE_STATUS", "\"status\":false");
         pages.forEach(Watcher::close);
-        Watcher.at(alone);
+        if (again) {
+          // A plain Zeppelin needs minutes.
+          alone.get(10, TimeUnit.MINUTES);
+        }
         return waits;
       } finally {
         pages.forEach(Watcher::close);

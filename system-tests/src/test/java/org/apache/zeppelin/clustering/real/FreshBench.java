@@ -42,11 +42,17 @@ public final class FreshBench extends Bench {
     try (RealCluster zeppelin =
         BenchServers.up(dir.resolve(name), servers, "", List.of("--fresh", "--machines"))) {
       double start = ServedNote.millis(System.nanoTime() - begin);
-      // In a rolling restart, the other servers have served users before.
-      editFor(10, zeppelin, servers);
+      if (servers > 1) {
+        // In a rolling restart, the other servers have served users before.
+        editFor(10, zeppelin, servers);
+      }
       zeppelin.script("stop", String.valueOf(servers));
       TimedStart restart = TimedStart.of(zeppelin, servers);
+      System.err.printf(
+          "%s: start %.0f ms, restart %.0f ms, processor %.0f ms%n",
+          name, start, restart.millis, restart.cpuMillis);
       double edit = editFor(60, zeppelin, servers);
+      System.err.printf("%s: an edit %.1f ms%n", name, edit);
       return Map.of(START, start, RESTART, restart.millis, CPU, restart.cpuMillis, EDIT, edit);
     }
   }

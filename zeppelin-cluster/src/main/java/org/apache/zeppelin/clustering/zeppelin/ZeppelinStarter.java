@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import java.lang.management.ManagementFactory;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -42,6 +43,7 @@ public final class ZeppelinStarter implements ClusterStarter {
       return Optional.empty();
     }
     begun = true;
+    CompilerDirectives.add(ManagementFactory.getRuntimeMXBean().getInputArguments());
     // Until its start, the module writes no data and opens no port.
     module =
         StartCheck.during(
