@@ -52,6 +52,18 @@ public interface NoteTree {
   /** Returns the id of the note that has this path, in any spelling. */
   Optional<String> noteAt(String path);
 
+  /**
+   * Returns the path that a note gets when it is added: its id is appended while another note has
+   * the path. Replicas use this, so it never changes.
+   */
+  default String freePath(String noteId, String wanted) {
+    String path = normal(wanted);
+    while (noteAt(path).filter(other -> !other.equals(noteId)).isPresent()) {
+      path = normal(path + "_" + noteId);
+    }
+    return path;
+  }
+
   /** Returns the paths of the notes in a folder and below, by id, in the order of the paths. */
   Map<String, String> in(String folder);
 

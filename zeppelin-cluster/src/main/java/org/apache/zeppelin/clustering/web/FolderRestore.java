@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
@@ -36,6 +38,9 @@ final class FolderRestore {
   /** Leaves half of the threads that store segments to the saves of other notes. */
   static final int TOGETHER = 8;
 
+  /** The message has so many new paths. The body has all. */
+  private static final int NAMED = 10;
+
   private final Metadata metadata;
   private final HistoryRequests.Notes notes;
   private final Predicate<Row<RemovedEntry>> owned;
@@ -45,7 +50,9 @@ final class FolderRestore {
   private final Map<String, String> missing = new LinkedHashMap<>();
 
   private final Map<String, String> reasons = new LinkedHashMap<>();
-  private final List<String> restored = new ArrayList<>();
+
+  /** The former paths of the notes that are back, by id. */
+  private final Map<String, String> restored = new LinkedHashMap<>();
 
   /**
    * @param audit gets the id of each note that was tried, and whether it is certainly back
@@ -108,8 +115,7 @@ final class FolderRestore {
   private void record(String noteId, IOException failure) {
     audit.accept(noteId, failure == null);
     if (failure == null) {
-      missing.remove(noteId);
-      restored.add(noteId);
+      restored.put(noteId, missing.remove(noteId));
     } else {
       LOG.warn("Removed note not restored note={} reason={}", noteId, failure.getMessage());
       reasons.put(noteId, failure.getMessage());
@@ -118,9 +124,13 @@ final class FolderRestore {
 
   private Outcome outcome() {
     JsonArray back = new JsonArray();
-    for (String noteId : restored) {
-      back.add(HistoryRequests.note(noteId, metadata.local().notes().path(noteId).orElse("")));
-    }
+    List<String> renamed = new ArrayList<>();
+    restored.forEach(
+        (noteId, former) -> {
+          Optional<String> path = metadata.local().notes().path(noteId);
+          back.add(HistoryRequests.note(noteId, path.orElse("")));
+          path.filter(it -> !it.equals(NoteTree.normal(former))).ifPresent(renamed::add);
+        });
     JsonArray failed = new JsonArray();
     missing.forEach(
         (noteId, path) -> {
@@ -131,14 +141,31 @@ final class FolderRestore {
     Map<String, JsonArray> body = Map.of("notes", back, "failed", failed);
     String done = "Restored " + Words.count(restored.size(), "note");
     if (missing.isEmpty()) {
-      return Outcome.done(done, body);
+      return Outcome.done(done + newPaths(renamed), body);
     }
     String first = missing.keySet().iterator().next();
     return Outcome.failed(
         String.format(
-            "%s, but %s may not be back yet. Repeat the request for the rest."
+            "%s, but %s may not be back yet%s. Repeat the request for the rest."
                 + " Cannot restore %s: %s",
-            done, Words.count(missing.size(), "note"), missing.get(first), reasons.get(first)),
+            done,
+            Words.count(missing.size(), "note"),
+            newPaths(renamed),
+            missing.get(first),
+            reasons.get(first)),
         body);
+  }
+
+  /** Returns a sentence that follows another one; empty without paths. */
+  private static String newPaths(List<String> paths) {
+    if (paths.isEmpty()) {
+      return "";
+    }
+    return ". "
+        + Words.count(paths.size(), "note")
+        + (paths.size() == 1 ? " has its" : " have their")
+        + " id appended, because the path was taken: "
+        + String.join(", ", Iterables.limit(paths, NAMED))
+        + (paths.size() > NAMED ? ", and " + (paths.size() - NAMED) + " more" : "");
   }
 }

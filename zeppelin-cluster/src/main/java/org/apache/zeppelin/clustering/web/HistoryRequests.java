@@ -177,11 +177,16 @@ public final class HistoryRequests {
                         .contains(filter))
             .sorted(Comparator.comparingLong(note -> -note.value().getRemovedMillis()))
             .collect(Collectors.toList());
+    NoteTree tree = metadata.local().notes();
     JsonArray notes = new JsonArray();
     for (Row<RemovedEntry> each :
         own.subList(0, Math.min(own.size(), RunRequests.limit(request)))) {
       long millis = each.value().getRemovedMillis();
-      JsonObject note = note(each.id(), RecycleBin.path(each.value()));
+      String path = RecycleBin.path(each.value());
+      JsonObject note = note(each.id(), path);
+      if (tree.noteAt(path).isPresent()) {
+        note.addProperty("freePath", tree.freePath(each.id(), path));
+      }
       note.addProperty("removed", ClusterApi.time(millis));
       note.addProperty("expires", ClusterApi.time(LongMath.saturatedAdd(millis, bin.keptMillis())));
       notes.add(note);

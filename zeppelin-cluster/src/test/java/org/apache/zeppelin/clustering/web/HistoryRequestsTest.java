@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
@@ -13,6 +14,7 @@ import static org.mockito.Mockito.when;
 
 import com.google.common.collect.Lists;
 import com.google.gson.Gson;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -182,8 +184,13 @@ public class HistoryRequestsTest {
   @Test
   public void theNoteThatWasRemovedLastGetsItsPath() {
     removed("OLDER", "/team/Plan", 1_000, "ann");
-    restoreFolder(200, "ann guest", "/team");
+    String answer = restoreFolder(200, "ann guest", "/team");
     assertEquals(Map.of("ANNS", "/team/Plan", "OLDER", "/team/Plan_OLDER"), metadata.paths());
+    assertTrue(
+        answer,
+        answer.contains(
+            "\"Restored 2 notes. 1 note has its id appended, because the path was taken:"
+                + " /team/Plan_OLDER\""));
   }
 
   @Test
@@ -222,5 +229,26 @@ public class HistoryRequestsTest {
     beforeRestore = () -> removed("N0", "/many/0", 0, "bob");
     restoreFolder(200, "ann guest", "/many");
     assertEquals(List.of("/many/0"), paths("bob guest", "filter=many"));
+  }
+
+  @Test
+  public void theListHasThePathThatANoteGetsIfItsOwnIsTaken() {
+    metadata.addNote("NEW", "/team/Plan");
+    JsonArray listed = list("ann guest", "").getAsJsonArray("notes");
+    assertFalse(listed.get(0).getAsJsonObject().has("freePath"));
+    assertEquals(
+        "\"/team/Plan_ANNS\"", String.valueOf(listed.get(1).getAsJsonObject().get("freePath")));
+    expect(200, "ann guest", "POST removed/ANNS/restore");
+    assertEquals("/team/Plan_ANNS", metadata.paths().get("ANNS"));
+  }
+
+  @Test
+  public void ofManyNewPathsTheMessageHasTheFirst() {
+    for (int i = 0; i < 12; i++) {
+      removed("OLD" + i, "/team/Plan", i, "ann");
+    }
+    String answer = restoreFolder(200, "ann guest", "/team");
+    assertTrue(answer, answer.contains("12 notes have their id appended"));
+    assertTrue(answer, answer.contains("/team/Plan_OLD2, and 2 more\""));
   }
 }

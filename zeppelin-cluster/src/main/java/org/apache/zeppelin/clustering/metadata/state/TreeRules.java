@@ -151,7 +151,7 @@ final class TreeRules {
       return;
     }
     batch.delete(Schema.REMOVALS.key(noteId));
-    String path = freePath(noteId, place);
+    String path = tree().freePath(noteId, place);
     batch.put(Schema.PATHS.key(noteId), value(path), null);
     if (!path.equals(place)) {
       old.leaveFile(noteId, place);
@@ -165,14 +165,6 @@ final class TreeRules {
    */
   private void arrived(String noteId) {
     batch.rename(Schema.AWAITED_NOTES.key(noteId), Schema.PERMISSIONS.key(noteId));
-  }
-
-  private String freePath(String noteId, String wanted) {
-    String path = NoteTree.normal(wanted);
-    while (tree().noteAt(path).filter(other -> !other.equals(noteId)).isPresent()) {
-      path = NoteTree.normal(path + "_" + noteId);
-    }
-    return path;
   }
 
   private Result moveNote(String noteId, String path) {
@@ -354,7 +346,7 @@ final class TreeRules {
 
     @Override
     public String freePath(String noteId, String wanted) {
-      return TreeRules.this.freePath(noteId, wanted);
+      return tree().freePath(noteId, wanted);
     }
 
     @Override

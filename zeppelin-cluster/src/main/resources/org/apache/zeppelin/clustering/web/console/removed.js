@@ -9,7 +9,7 @@ import {action, cell, head, row, sorted, table, valued} from './table.js';
 import {purge} from './versions.js';
 import {ago, duration, untilThen} from './words.js';
 
-/** @typedef {{id: string, path: string, removed: string, expires: string}} RemovedNote */
+/** @typedef {{id: string, path: string, freePath?: string, removed: string, expires: string}} RemovedNote */
 
 const COLUMNS = ['Note', 'Removed', 'Kept for', ''];
 
@@ -57,16 +57,17 @@ export function removed(changed) {
   /** @param {RemovedNote} note */
   const restore = note => ask({
     title: `Restore ${name(note)}?`,
-    lines: [`It comes back as ${note.path}, with its permissions and its history.`, 'A schedule stays off until somebody sets it again.'],
+    lines: [note.freePath && `Another note has the path ${note.path}.`,
+      `The note comes back as ${note.freePath ?? note.path}, with its permissions and its history.`, 'A schedule stays off until somebody sets it again.'],
     yes: 'Restore the note',
     send: () => call('POST', path('removed', note.id, 'restore'))
-      .then(({body}) => ({message: ['The note ', noteLink(body), ' is back.']}))
+      .then(({body}) => ({message: ['The note ', noteLink(body), ` is back as ${body.path}.`]}))
   }, load);
 
   const restoreFolder = () => ask({
     title: 'Restore a folder',
     lines: ['All your removed notes in it and in its subfolders come back, with their permissions and their history. The folder / has all of them.',
-      'Schedules stay off until somebody sets them again.'],
+      'If another note has the path of one, its id is appended to its name.', 'Schedules stay off until somebody sets them again.'],
     content: h('label', null, 'Path of the folder',
       h('input', {class: 'field', name: 'folder', list: 'folders', required: true, autocomplete: 'off'}),
       h('datalist', {id: 'folders'}, folders(answer?.notes ?? []).map(value => h('option', {value})))),
