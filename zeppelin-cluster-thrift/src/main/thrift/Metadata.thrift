@@ -433,6 +433,12 @@ struct PurgeEntry {}
 /** The site had no notes of its own before its paragraphs were confined. */
 struct NewSiteEntry {}
 
+/** The members that the leader has last recorded. */
+struct MembersEntry {
+  /** Their ids, sorted. */
+  1: required list<string> servers
+}
+
 /** History that was deleted for lack of disk space. */
 struct HistoryCutEntry {
   /** For people, such as "the automatic versions of 2 notes". */
@@ -496,7 +502,8 @@ union EntryValue {
   51: RightSettingsEntry rightSettings,
   60: PurgeEntry purge,
   61: HistoryCutEntry historyCut,
-  70: NewSiteEntry newSite
+  70: NewSiteEntry newSite,
+  71: MembersEntry members
 }
 
 /** A value with its place in history. */

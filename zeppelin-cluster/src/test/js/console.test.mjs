@@ -52,7 +52,7 @@ Object.assign(globalThis, {
     createElementNS: (_, tag) => new Element(tag),
     getElementById: () => done,
   },
-  location: {hash: ''},
+  location: {hash: '', href: 'http://host1/api/cluster/console/'},
   localStorage: {getItem: () => null},
   matchMedia: () => ({matches: false, addEventListener() {}}),
   FormData: function (form) {
@@ -70,6 +70,8 @@ const CONSOLE = '../../main/resources/org/apache/zeppelin/clustering/web/console
 const {Refused} = await import(`${CONSOLE}/api.js`);
 const {ask} = await import(`${CONSOLE}/dialogs.js`);
 const {lists} = await import(`${CONSOLE}/lists.js`);
+const {questions} = await import(`${CONSOLE}/questions.js`);
+const {servers} = await import(`${CONSOLE}/servers.js`);
 
 /** Returns a function that draws the tab. */
 async function openTab(name, given) {
@@ -131,4 +133,51 @@ test('an action that fails after its dialog was closed still shows its failure',
   answer.reject(new Refused('The server has other data.'));
   await submitted;
   assert.match(done.textContent, /Add a server.*The server has other data/);
+});
+
+test('the question and the confirmation of a restore name the new path', async () => {
+  const notes = [{id: '2A', path: '/x/Plan', freePath: '/x/Plan_2A', expires: new Date().toISOString()}];
+  const draw = await openTab('removed', {removed: {notes, matching: 1, keptMillis: 1}, 'removed/2A/restore': {id: '2A', path: '/x/Plan_2A'}});
+  draw().all('button').find((button) => button.textContent === 'Restore').onclick();
+  const dialog = body.children.at(-1);
+  assert.match(dialog.textContent, /Another note has the path \/x\/Plan\..*comes back as \/x\/Plan_2A,/);
+  await submit(dialog);
+  assert.match(done.textContent, /is back as \/x\/Plan_2A\./);
+});
+
+/** The row of host4, beside three servers that work. */
+function rowOf(fields) {
+  const others = ['host1', 'host2', 'host3'].map((id, i) => ({id, role: i === 2 ? 'listener' : 'voter', state: 'ONLINE'}));
+  const status = {majority: true, server: 'host1', servers: [...others, {id: 'host4', role: 'voter', ...fields}]};
+  const names = (id) => id;
+  const row = servers({status, names, ask: questions(status, names), mayAct: true}).all('tr').at(-1);
+  return {text: row.textContent, buttons: row.all('button'), actions: row.all('button').map((button) => button.textContent)};
+}
+
+test('a server that is joining has no failure, and no button to remove it', () => {
+  const {text, actions} = rowOf({state: 'OFFLINE', absence: 'joining'});
+  assert.match(text, /Joining/);
+  assert.deepEqual(actions, []);
+});
+
+test('a drained server can be removed before its stop, as soon as it is empty', () => {
+  const drained = (notes) => rowOf({state: 'DRAINING', drain: 'restart', left: {notes, processes: 0, runs: 0}});
+  assert.deepEqual(drained(1).actions, ['Log', 'Cancel drain']);
+  assert.deepEqual(drained(0).actions, ['Log', 'Cancel drain', 'Remove']);
+  drained(0).buttons.at(-1).onclick();
+  const question = body.children.at(-1).textContent;
+  assert.match(question, /host1, host2 and host3 will remain\. If another server fails then, work goes on.*Then stop its Zeppelin/);
+  assert.doesNotMatch(question, /delete/);
+});
+
+test('a removed server that still runs has no actions', () => {
+  const {text, actions} = rowOf({role: undefined, state: 'DRAINING', drain: 'restart', left: {notes: 0, processes: 0, runs: 0}});
+  assert.match(text, /Removed/);
+  assert.deepEqual(actions, []);
+});
+
+test('a stop after a drain is no failure', () => {
+  const {text, actions} = rowOf({state: 'OFFLINE', absence: 'stopped', since: new Date().toISOString()});
+  assert.match(text, /Drained, and stopped +\d+ s ago/);
+  assert.deepEqual(actions, ['Remove']);
 });

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -184,6 +185,20 @@ public class ConsoleUseCases {
   }
 
   @Test
+  public void aRestoreNamesTheNewPathIfTheFormerIsTaken() throws Exception {
+    try (Chromium browser = pageWithRemoved("Drafts/Taken")) {
+      bob.note(2, "Drafts/Taken");
+      browser.open("about:blank");
+      browser.open(bob.url(2) + PAGE + "#removed");
+      await(browser, LIST, list -> list.contains("Taken"));
+      press(browser, "Restore");
+      bob.awaitText("the question", browser::text, "comes back as /Drafts/Taken_");
+      press(browser, "Restore the note");
+      await(browser, CONFIRMED, text -> text.contains("is back as /Drafts/Taken_"));
+    }
+  }
+
+  @Test
   public void aDeletionForGoodNamesThePath() throws Exception {
     String question = "return document.querySelector('dialog h2')?.innerText ?? ''";
     try (Chromium browser = pageWithRemoved("Archive/2020/Plan")) {
@@ -244,6 +259,7 @@ public class ConsoleUseCases {
     FutureTask<String> start = new FutureTask<>(() -> ann.script("start", "2"));
     try {
       ann.awaitHealth(1, "Nothing can be saved");
+      Instant outage = Instant.now();
       new Thread(start).start();
       ann.await(
           "the next session of the server",
@@ -260,6 +276,15 @@ public class ConsoleUseCases {
                   .filter(server -> server.get("id").getAsString().equals(second))
                   .anyMatch(it -> it.has("startTime") && !before.equals(it.get("startTime"))));
       start.get();
+      ann.awaitState(3, "OFFLINE");
+      JsonElement servers = ann.get(1, "/cluster/status").getAsJsonObject().get("servers");
+      String third = ann.id(3);
+      JsonObject lost =
+          ZeppelinClient.objects(servers).stream()
+              .filter(server -> server.get("id").getAsString().equals(third))
+              .findAny()
+              .orElseThrow();
+      assertFalse(lost.toString(), Instant.parse(lost.get("since").getAsString()).isAfter(outage));
     } finally {
       ann.script("start", "3");
       ann.awaitOnline(3);

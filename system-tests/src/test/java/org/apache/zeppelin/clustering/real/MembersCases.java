@@ -71,6 +71,8 @@ public class MembersCases {
         () -> cluster.call(1, "GET", "/notebook/" + note, null).statusCode(),
         status -> status >= 400);
 
+    cluster.awaitBody(3, "/cluster/events", "was added to the cluster", first + " was removed");
+
     cluster.script("stop", "1");
     IOException refusal = assertThrows(IOException.class, () -> cluster.script("start", "1"));
     assertTrue(
@@ -79,6 +81,9 @@ public class MembersCases {
       assertEquals(pid, cluster.run(server, "%sample pid").success());
       assertTrue(cluster.paragraphIds(server, note).contains(added));
     }
+    String events = cluster.raw(3, "/cluster/events");
+    String afterRemoval = events.substring(events.indexOf(first + " was removed"));
+    assertFalse(events, afterRemoval.contains(first + " stopped answering"));
     JsonObject address = cluster.get(3, "/cluster/address").getAsJsonObject();
     assertEquals(all(3, "id"), List.of(address.get("clusterAddr").getAsString().split(",")));
     assertAStoppedServerReleasesItsNotesAtOnce();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ public final class MetadataStatus {
   private final List<String> foreign;
   private final Map<String, DiskState> disks;
   private final List<String> returned;
+  private final Map<String, Duration> silences;
 
   public MetadataStatus(
       Optional<String> leader,
@@ -35,7 +37,7 @@ public final class MetadataStatus {
       List<String> missing,
       List<String> foreign,
       Map<String, DiskState> disks) {
-    this(leader, term, leading, members, missing, foreign, disks, List.of());
+    this(leader, term, leading, members, missing, foreign, disks, List.of(), Map.of());
   }
 
   private MetadataStatus(
@@ -46,7 +48,9 @@ public final class MetadataStatus {
       List<String> missing,
       List<String> foreign,
       Map<String, DiskState> disks,
-      List<String> returned) {
+      List<String> returned,
+      Map<String, Duration> silences) {
+    this.silences = Map.copyOf(silences);
     this.returned = List.copyOf(returned);
     this.disks = Map.copyOf(disks);
     this.foreign = List.copyOf(foreign);
@@ -58,10 +62,21 @@ public final class MetadataStatus {
   }
 
   public MetadataStatus withReturned(List<String> servers) {
-    return new MetadataStatus(leader, term, leading, members, missing, foreign, disks, servers);
+    return new MetadataStatus(
+        leader, term, leading, members, missing, foreign, disks, servers, silences);
   }
 
-  /** Members that were missing, and have begun to answer again a moment ago. */
+  public MetadataStatus withSilences(Map<String, Duration> times) {
+    return new MetadataStatus(
+        leader, term, leading, members, missing, foreign, disks, returned, times);
+  }
+
+  /** For how long a missing member has failed; empty if it has never answered this server. */
+  public Optional<Duration> silence(String server) {
+    return Optional.ofNullable(silences.get(server));
+  }
+
+  /** Members that were added a moment ago, or were missing and have begun to answer again. */
   public List<String> returned() {
     return returned;
   }

@@ -44,6 +44,7 @@ import org.apache.zeppelin.clustering.metadata.wire.IdleNoticeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LastUsedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LockOutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
+import org.apache.zeppelin.clustering.metadata.wire.MembersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NewSiteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
@@ -122,6 +123,13 @@ public final class Schema {
           .backup(DROPPED)
           .writtenBy("web")
           .about("the last leader, for the list of events");
+
+  public static final Table<MembersEntry> MEMBERS =
+      table("members/last", struct(MembersEntry.class))
+          .since(Format.REAL_FILES)
+          .backup(DROPPED)
+          .writtenBy("web")
+          .about("the last members, for the list of events");
 
   public static final Table<String> ZEPPELIN_LINE =
       table("lock/zeppelin-line", text())

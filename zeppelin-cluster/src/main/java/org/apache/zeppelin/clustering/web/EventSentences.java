@@ -58,6 +58,12 @@ final class EventSentences {
     for (LogStep.Change<String> change : step.changes(Schema.LEADER)) {
       change.after.ifPresent(after -> sentences.leader(change.before, after));
     }
+    for (String id : step.addedMembers()) {
+      sentences.add(SERVER, id, names.apply(id) + " was added to the cluster.");
+    }
+    for (String id : step.removedMembers()) {
+      sentences.add(SERVER, id, names.apply(id) + " was removed from the cluster.");
+    }
     return sentences.events;
   }
 
@@ -83,7 +89,7 @@ final class EventSentences {
           since == null
               ? name + " joined the cluster."
               : name
-                  + " works again. It was away for "
+                  + " works again. It was away for at least "
                   + Words.time(Duration.ofMillis(Math.max(0, step.timeMillis - since)))
                   + ".");
     } else if (before.get().getStartTimeMillis() != after.get().getStartTimeMillis()) {

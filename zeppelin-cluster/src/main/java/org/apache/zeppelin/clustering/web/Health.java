@@ -304,7 +304,7 @@ final class Health {
               "If this takes more than a minute, read the logs of the servers."));
     }
     Map<Boolean, List<String>> returned =
-        absent.stream().collect(Collectors.partitioningBy(cluster.returned::contains));
+        absent.stream().collect(Collectors.partitioningBy(cluster::isJoining));
     List<Statement> statements = new ArrayList<>();
     if (!returned.get(false).isEmpty()) {
       statements.add(silent(cluster, returned.get(false)));
@@ -338,21 +338,31 @@ final class Health {
             ? "If it fails too, "
             : allVote ? "If one of them fails too, " : "If another server with a vote fails, ";
     String names = Words.names(silent, "and");
-    boolean planned = isPlanned(cluster, silent);
-    String state =
-        planned
-            ? (silent.size() == 1 ? " is" : " are") + " away for a restart."
-            : (silent.size() == 1 ? " does" : " do") + " not answer.";
-    return Statement.of(
-        planned ? Level.INFO : Level.WARNING,
-        names + state,
+    String effect =
         writersToSpare(cluster) < 0 && !cluster.disks.isEmpty()
             ? "Too few of the other servers have a working disk."
             : "Work goes on with "
                 + Words.names(working, "and")
                 + ". "
                 + next
-                + (writersToSpare(cluster) <= 0 ? STOPS : "work still goes on."),
+                + (writersToSpare(cluster) <= 0 ? STOPS : "work still goes on.");
+    if (isPlanned(cluster, silent)) {
+      // A drain does not say whether the server will return.
+      return Statement.of(
+          Level.INFO,
+          names + (silent.size() == 1 ? " was" : " were") + " drained and stopped.",
+          effect,
+          "To use "
+              + names
+              + " again, start "
+              + (silent.size() == 1 ? "its" : "their")
+              + " Zeppelin.",
+          "If a server will not come back, remove it from the cluster.");
+    }
+    return Statement.of(
+        Level.WARNING,
+        names + (silent.size() == 1 ? " does" : " do") + " not answer.",
+        effect,
         "Start Zeppelin on " + names + ". If you cannot, check the machine and its network.",
         "If a server will not come back, add another one, then remove it from the cluster.");
   }

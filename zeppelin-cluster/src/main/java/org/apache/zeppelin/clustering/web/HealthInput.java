@@ -36,10 +36,10 @@ final class HealthInput {
   /** The slow and hanging disks, by the name of their server. */
   final Map<String, DiskState> disks;
 
-  /** The names of the servers that are away for a planned restart, or have just been started. */
+  /** The names of the servers that were drained and stopped, or have just been started. */
   final Set<String> restarting;
 
-  /** The names of the servers whose metadata has begun to answer again a moment ago. */
+  /** The names of the servers that have just been added, or have just begun to answer again. */
   final Set<String> returned;
 
   /**
@@ -88,6 +88,11 @@ final class HealthInput {
   HealthInput withReturned(Collection<String> names) {
     return new HealthInput(
         answering, servers, majority, silence, disks, restarting, Set.copyOf(names));
+  }
+
+  /** Whether a server without a session is about to open one. */
+  boolean isJoining(String server) {
+    return returned.contains(server) || (server.equals(answering) && restarting.contains(server));
   }
 
   boolean hangs(Server server) {

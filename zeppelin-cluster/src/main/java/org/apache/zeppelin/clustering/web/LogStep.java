@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -8,10 +9,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.RowChange;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Table;
+import org.apache.zeppelin.clustering.metadata.wire.MembersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.servers.Drain;
@@ -102,6 +107,27 @@ final class LogStep {
 
   private static boolean isDrained(Optional<ServerEntry> server) {
     return server.flatMap(Drain::of).isPresent();
+  }
+
+  Set<String> addedMembers() {
+    return members((before, after) -> Sets.difference(after, before));
+  }
+
+  Set<String> removedMembers() {
+    return members(Sets::difference);
+  }
+
+  /** The first record of the members is no change. */
+  private Set<String> members(BinaryOperator<Set<String>> difference) {
+    return changes(Schema.MEMBERS).stream()
+        .filter(change -> change.before.isPresent() && change.after.isPresent())
+        .map(change -> difference.apply(ids(change.before.get()), ids(change.after.get())))
+        .findAny()
+        .orElse(Set.of());
+  }
+
+  private static Set<String> ids(MembersEntry members) {
+    return new TreeSet<>(members.getServers());
   }
 
   /** Returns why the session of the server has ended; empty if it has not. */

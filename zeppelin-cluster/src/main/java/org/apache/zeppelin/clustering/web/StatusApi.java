@@ -118,7 +118,6 @@ public final class StatusApi {
   private JsonObject state(Asker asker, boolean admin) {
     ClusterStatus status = servers.status();
     MetadataStatus raft = metadata.status();
-    Set<String> unreachable = Set.copyOf(raft.missing());
     long now = wallMillis.getAsLong();
     StatusLists lists = new StatusLists(status, viewer(asker, admin, status));
 
@@ -139,7 +138,7 @@ public final class StatusApi {
           .or(() -> homes.held(status.metadata()))
           .ifPresent(held -> body.getAsJsonArray("health").add(GSON.toJsonTree(held)));
       body.addProperty("server", servers.id());
-      body.add("servers", lists.servers(raft.members(), unreachable, timeline, now));
+      body.add("servers", lists.servers(raft, timeline, now));
       body.add("unused", lists.unused());
       body.add("history", GSON.toJsonTree(history.get()));
       body.add("events", GSON.toJsonTree(timeline.newest(NEWEST)));

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
@@ -63,22 +64,19 @@ final class StatusLists {
   }
 
   /**
-   * @param unreachable members that the answering server cannot reach
    * @param nowMillis wall clock
    */
-  JsonArray servers(
-      Membership members, Set<String> unreachable, Timeline timeline, long nowMillis) {
+  JsonArray servers(MetadataStatus raft, Timeline timeline, long nowMillis) {
     RemainingWork work = RemainingWork.of(status.metadata());
-    List<ServerView> running = HealthInput.running(status, unreachable);
+    List<ServerView> running = HealthInput.running(status, Set.copyOf(raft.missing()));
     JsonArray all = new JsonArray();
     for (ServerView server : status.servers()) {
       JsonObject json =
-          GSON.toJsonTree(new ServerJson(server, running, members, work, status.loads()))
+          GSON.toJsonTree(new ServerJson(server, running, raft.members(), work, status.loads()))
               .getAsJsonObject();
       if (!running.contains(server)) {
         json.addProperty("state", ServerState.OFFLINE.name());
-        long since = timeline.silentSince(server.id()).orElseGet(() -> last(server, nowMillis));
-        json.addProperty("since", ClusterApi.time(since));
+        addAbsence(json, server, raft, timeline, nowMillis);
       }
       if (!server.release().isEmpty()) {
         json.addProperty("release", server.release());
@@ -93,14 +91,24 @@ final class StatusLists {
     return all;
   }
 
-  /**
-   * Returns when a server with a session last answered; 0 if unknown. Without a majority, no
-   * session ends. The last load that this server has received can be much older than the outage.
-   */
-  private long last(ServerView server, long nowMillis) {
-    return status.majority()
-        ? server.heartbeatMillis()
-        : status.age().map(age -> nowMillis - age.toMillis()).orElse(0L);
+  /** Adds why and since when a server is away, as far as that is known. */
+  private void addAbsence(
+      JsonObject json, ServerView server, MetadataStatus raft, Timeline timeline, long nowMillis) {
+    String id = server.id();
+    long since = timeline.silentSince(id).orElse(0);
+    if (server.state() != ServerState.OFFLINE) {
+      // Without a majority, no session ends. The last load can be much older than the outage.
+      since = status.age().map(age -> nowMillis - age.toMillis()).orElse(0L);
+    } else if (raft.returned().contains(id)) {
+      json.addProperty("absence", "joining");
+    } else if (timeline.stoppedAfterDrain(0).contains(id)) {
+      json.addProperty("absence", "stopped");
+    } else if (raft.missing().contains(id)) {
+      // Its session may have ended only at the return of the majority.
+      long failed = raft.silence(id).map(time -> nowMillis - time.toMillis()).orElse(0L);
+      since = since == 0 ? failed : Math.min(since, failed);
+    }
+    json.addProperty("since", ClusterApi.time(since));
   }
 
   /** Adds what servers of older releases do not report. */

@@ -1,21 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import com.google.common.collect.Ordering;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.RowChange;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
+import org.apache.zeppelin.clustering.metadata.wire.MembersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 
 /**
@@ -32,6 +38,9 @@ public final class Timeline implements MetadataListener {
 
   /** See {@link LogStep#sessions}. */
   private final Map<String, Long> plannedStops = new HashMap<>();
+
+  /** The session of a removed server ends some seconds later, which is no event. */
+  private final Set<String> removed = new HashSet<>();
 
   /** Changes of the log entry that is being received; null in a snapshot, which has no times. */
   private LogStep step;
@@ -54,6 +63,7 @@ public final class Timeline implements MetadataListener {
       step.changed(change);
     } else {
       plannedStops.clear();
+      removed.clear();
     }
   }
 
@@ -75,11 +85,19 @@ public final class Timeline implements MetadataListener {
       return;
     }
     Map<String, String> names = ServerNames.hosts(members.get());
-    events.addAll(EventSentences.of(step, id -> names.getOrDefault(id, id), silentSince));
+    EventSentences.of(step, id -> names.getOrDefault(id, id), silentSince).stream()
+        .filter(
+            event ->
+                !removed.contains(event.subject) || step.addedMembers().contains(event.subject))
+        .forEach(events::add);
     while (events.size() > MOST) {
       events.removeFirst();
     }
     step.sessions(silentSince, plannedStops);
+    removed.addAll(step.removedMembers());
+    removed.removeAll(step.addedMembers());
+    silentSince.keySet().removeAll(removed);
+    plannedStops.keySet().removeAll(removed);
     step = null;
   }
 
@@ -103,15 +121,26 @@ public final class Timeline implements MetadataListener {
   }
 
   /**
-   * On the leader, writes its id to the log if another server led before. The log has no other
-   * trace of an election. Call this about once a second. Does not block.
+   * On the leader, writes its id and those of the members to the log if they have changed.
+   * Listeners see no other trace of an election, or of a change of the members. Call this about
+   * once a second. Does not block.
    */
+  public static void recordLeaderAndMembers(Metadata metadata) {
+    MetadataStatus status = metadata.status();
+    if (status.leading()) {
+      record(metadata, Schema.LEADER, metadata.serverId());
+      record(
+          metadata,
+          Schema.MEMBERS,
+          new MembersEntry(Ordering.natural().sortedCopy(status.servers())));
+    }
+  }
+
   @SuppressWarnings("FutureReturnValueIgnored") // The next call repeats a commit that has failed.
-  public static void recordLeader(Metadata metadata) {
-    Optional<Row<String>> last = metadata.local().row(Schema.LEADER);
-    String self = metadata.serverId();
-    if (metadata.status().leading() && !last.map(Row::value).equals(Optional.of(self))) {
-      metadata.commit(List.of(Schema.LEADER.set(Row.versionOf(last), self)));
+  private static <V> void record(Metadata metadata, Table<V> table, V value) {
+    Optional<Row<V>> last = metadata.local().row(table);
+    if (metadata.local().supports(table) && !last.map(Row::value).equals(Optional.of(value))) {
+      metadata.commit(List.of(table.set(Row.versionOf(last), value)));
     }
   }
 

@@ -150,7 +150,7 @@ public final class ClusterModule implements Cluster {
     begin(reconciler.action("outside-edits", services.edits()::check).every(1_000));
     begin(
         reconciler
-            .action("leader-record", () -> Timeline.recordLeader(services.metadata()))
+            .action("leader-record", () -> Timeline.recordLeaderAndMembers(services.metadata()))
             .every(1_000));
     begin(
         reconciler

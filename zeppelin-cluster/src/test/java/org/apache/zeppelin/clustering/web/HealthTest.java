@@ -261,7 +261,7 @@ public class HealthTest {
   }
 
   @Test
-  public void aPlannedRestartIsANoticeUnlessAnotherServerIsMissingToo() {
+  public void aPlannedStopIsANoticeUnlessAnotherServerIsMissingToo() {
     List<Server> five = new ArrayList<>(List.of(up(1), down(2), up(3), up(4), up(5)));
     Supplier<Statement> verdict =
         () ->
@@ -271,7 +271,12 @@ public class HealthTest {
                     List.of())
                 .get(0);
     assertEquals("info", verdict.get().level);
-    assertEquals("host2 is away for a restart.", verdict.get().title);
+    assertEquals("host2 was drained and stopped.", verdict.get().title);
+    assertEquals(
+        List.of(
+            "To use host2 again, start its Zeppelin.",
+            "If a server will not come back, remove it from the cluster."),
+        verdict.get().steps);
     five.set(4, down(5));
     assertEquals("warning", verdict.get().level);
   }
@@ -468,5 +473,13 @@ public class HealthTest {
         "error",
         "Answering requests fails on host1.",
         "Pages and programs wait, or get errors.");
+  }
+
+  @Test
+  public void theServerThatAnswersIsJoiningWhileItStarts() {
+    HealthInput cluster =
+        new HealthInput("host1", List.of(down(1), up(2), up(3)), true, Optional.empty());
+    Statement verdict = Health.of(cluster.withRestarting(Set.of("host1")), List.of()).get(0);
+    assertEquals("info host1 is joining the cluster.", verdict.level + " " + verdict.title);
   }
 }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.fixtures.Statuses;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
@@ -32,6 +33,7 @@ import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.report.FakeRuns;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
@@ -421,5 +423,59 @@ public class StatusApiTest {
     assertEquals(
         "1 interpreter process has not started after 30 s.",
         first(status("ann", true), "health").get("title").getAsString());
+  }
+
+  /** The row of the second server, which has no session. */
+  private JsonObject absent(List<String> missing, UnaryOperator<MetadataStatus> polls) {
+    Membership members = Membership.of(SERVERS, List.of());
+    when(metadata.status())
+        .thenReturn(
+            polls.apply(
+                new MetadataStatus(Optional.empty(), 1, false, members, missing, List.of())));
+    ClusterStatus former = servers.status();
+    when(servers.status())
+        .thenReturn(
+            new ClusterStatus(
+                List.of(former.servers().get(0), ServerView.offline(SERVERS.get(1), false)),
+                log.state(),
+                former.loads(),
+                former.majority(),
+                former.age()));
+    return status("root", true).getAsJsonArray("servers").get(1).getAsJsonObject();
+  }
+
+  @Test
+  public void aServerThatAnswersWithoutASessionIsJoining() {
+    List<String> second = List.of(SERVERS.get(1));
+    assertFalse(absent(second, polls -> polls).has("absence"));
+    JsonObject row = absent(List.of(), polls -> polls.withReturned(second));
+    assertEquals("\"joining\"", String.valueOf(row.get("absence")));
+  }
+
+  @Test
+  public void aServerThatWasStoppedAfterItsDrainHasTheTimeOfTheStop() {
+    log.apply(TestLog.server(SERVERS.get(1), 1, ServerState.DRAINING));
+    log.expire(SERVERS.get(1) + "#1", LogStep.STOPPED);
+    JsonObject row = absent(List.of(SERVERS.get(1)), polls -> polls);
+    assertEquals("\"stopped\"", String.valueOf(row.get("absence")));
+    assertEquals("1970-01-01T00:00:10Z", row.get("since").getAsString());
+  }
+
+  /** Without a majority no session ends, so its end can be much later than the failure. */
+  @Test
+  public void theEndOfASessionIsNotTheTimeOfAFailure() {
+    List<String> second = List.of(SERVERS.get(1));
+    log.expire(SERVERS.get(1) + "#1", "no heartbeat for 5000 ms");
+    assertEquals("null", String.valueOf(absent(second, polls -> polls).get("since")));
+    Map<String, Duration> observed = Map.of(SERVERS.get(1), Duration.ofSeconds(97));
+    JsonObject row = absent(second, polls -> polls.withSilences(observed));
+    assertEquals("1970-01-01T00:00:03Z", row.get("since").getAsString());
+  }
+
+  @Test
+  public void aServerThatWasLostBeforeTheMajorityHasNotTheTimeOfThatLoss() {
+    List<String> second = List.of(SERVERS.get(1));
+    status(false, second);
+    assertEquals("null", String.valueOf(absent(second, polls -> polls).get("since")));
   }
 }

@@ -8,9 +8,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.metadata.state.StateDiff;
+import org.apache.zeppelin.clustering.metadata.wire.MembersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
@@ -46,7 +48,7 @@ public class TimelineTest {
             "host2 joined the cluster.",
             "host2 stopped answering. No heartbeat for 5000 ms. Other servers take over its 2 open"
                 + " notes.",
-            "host2 works again. It was away for 1 s."),
+            "host2 works again. It was away for at least 1 s."),
         texts(0));
     EventJson event = timeline.after(1).get(0);
     assertEquals(4, event.id);
@@ -150,5 +152,27 @@ public class TimelineTest {
     assertEquals(601, timeline.newest(50).get(0).id);
     assertEquals(50, timeline.newest(50).size());
     assertEquals(Optional.of(102L), timeline.after(0).stream().map(e -> e.id).findFirst());
+  }
+
+  private void members(String... ids) {
+    log.apply(Schema.MEMBERS.put(new MembersEntry(List.of(ids))));
+  }
+
+  @Test
+  public void aRemovedServerIsNoFailureAndJoinsAsANewOne() {
+    log.join(HOST2, 1);
+    members(HOST1, HOST2);
+    members(HOST1);
+    log.expire(HOST2 + "#1", "no heartbeat for 5000 ms");
+    members(HOST1, HOST2);
+    log.join(HOST2, 2);
+    log.expire(HOST2 + "#2", "the server was stopped");
+    assertEquals(
+        List.of(
+            "host2 was removed from the cluster.",
+            "host2 was added to the cluster.",
+            "host2 joined the cluster.",
+            "host2 was stopped."),
+        texts(1));
   }
 }

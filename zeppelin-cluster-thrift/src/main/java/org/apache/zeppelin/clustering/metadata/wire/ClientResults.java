@@ -603,16 +603,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
           case 3: // RESULTS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map316 = iprot.readMapBegin();
-                struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map316.size);
-                long _key317;
-                @org.apache.thrift.annotation.Nullable Result _val318;
-                for (int _i319 = 0; _i319 < _map316.size; ++_i319)
+                org.apache.thrift.protocol.TMap _map324 = iprot.readMapBegin();
+                struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map324.size);
+                long _key325;
+                @org.apache.thrift.annotation.Nullable Result _val326;
+                for (int _i327 = 0; _i327 < _map324.size; ++_i327)
                 {
-                  _key317 = iprot.readI64();
-                  _val318 = new Result();
-                  _val318.read(iprot);
-                  struct.results.put(_key317, _val318);
+                  _key325 = iprot.readI64();
+                  _val326 = new Result();
+                  _val326.read(iprot);
+                  struct.results.put(_key325, _val326);
                 }
                 iprot.readMapEnd();
               }
@@ -663,10 +663,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (java.util.Map.Entry<java.lang.Long, Result> _iter320 : struct.results.entrySet())
+          for (java.util.Map.Entry<java.lang.Long, Result> _iter328 : struct.results.entrySet())
           {
-            oprot.writeI64(_iter320.getKey());
-            _iter320.getValue().write(oprot);
+            oprot.writeI64(_iter328.getKey());
+            _iter328.getValue().write(oprot);
           }
           oprot.writeMapEnd();
         }
@@ -697,10 +697,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
       oprot.writeI64(struct.answeredBelow);
       {
         oprot.writeI32(struct.results.size());
-        for (java.util.Map.Entry<java.lang.Long, Result> _iter321 : struct.results.entrySet())
+        for (java.util.Map.Entry<java.lang.Long, Result> _iter329 : struct.results.entrySet())
         {
-          oprot.writeI64(_iter321.getKey());
-          _iter321.getValue().write(oprot);
+          oprot.writeI64(_iter329.getKey());
+          _iter329.getValue().write(oprot);
         }
       }
       oprot.writeI64(struct.lastIndex);
@@ -714,16 +714,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
       struct.answeredBelow = iprot.readI64();
       struct.setAnsweredBelowIsSet(true);
       {
-        org.apache.thrift.protocol.TMap _map322 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
-        struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map322.size);
-        long _key323;
-        @org.apache.thrift.annotation.Nullable Result _val324;
-        for (int _i325 = 0; _i325 < _map322.size; ++_i325)
+        org.apache.thrift.protocol.TMap _map330 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
+        struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map330.size);
+        long _key331;
+        @org.apache.thrift.annotation.Nullable Result _val332;
+        for (int _i333 = 0; _i333 < _map330.size; ++_i333)
         {
-          _key323 = iprot.readI64();
-          _val324 = new Result();
-          _val324.read(iprot);
-          struct.results.put(_key323, _val324);
+          _key331 = iprot.readI64();
+          _val332 = new Result();
+          _val332.read(iprot);
+          struct.results.put(_key331, _val332);
         }
       }
       struct.setResultsIsSet(true);

@@ -48,6 +48,7 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
   private static final org.apache.thrift.protocol.TField PURGE_FIELD_DESC = new org.apache.thrift.protocol.TField("purge", org.apache.thrift.protocol.TType.STRUCT, (short)60);
   private static final org.apache.thrift.protocol.TField HISTORY_CUT_FIELD_DESC = new org.apache.thrift.protocol.TField("historyCut", org.apache.thrift.protocol.TType.STRUCT, (short)61);
   private static final org.apache.thrift.protocol.TField NEW_SITE_FIELD_DESC = new org.apache.thrift.protocol.TField("newSite", org.apache.thrift.protocol.TType.STRUCT, (short)70);
+  private static final org.apache.thrift.protocol.TField MEMBERS_FIELD_DESC = new org.apache.thrift.protocol.TField("members", org.apache.thrift.protocol.TType.STRUCT, (short)71);
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -86,7 +87,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     RIGHT_SETTINGS((short)51, "rightSettings"),
     PURGE((short)60, "purge"),
     HISTORY_CUT((short)61, "historyCut"),
-    NEW_SITE((short)70, "newSite");
+    NEW_SITE((short)70, "newSite"),
+    MEMBERS((short)71, "members");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -174,6 +176,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           return HISTORY_CUT;
         case 70: // NEW_SITE
           return NEW_SITE;
+        case 71: // MEMBERS
+          return MEMBERS;
         default:
           return null;
       }
@@ -291,6 +295,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, HistoryCutEntry.class)));
     tmpMap.put(_Fields.NEW_SITE, new org.apache.thrift.meta_data.FieldMetaData("newSite", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, NewSiteEntry.class)));
+    tmpMap.put(_Fields.MEMBERS, new org.apache.thrift.meta_data.FieldMetaData("members", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, MembersEntry.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(EntryValue.class, metaDataMap);
   }
@@ -527,6 +533,12 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     return x;
   }
 
+  public static EntryValue members(MembersEntry value) {
+    EntryValue x = new EntryValue();
+    x.setMembers(value);
+    return x;
+  }
+
 
   @Override
   protected void checkType(_Fields setField, java.lang.Object value) throws java.lang.ClassCastException {
@@ -711,6 +723,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type NewSiteEntry for field 'newSite', but got " + value.getClass().getSimpleName());
+      case MEMBERS:
+        if (value instanceof MembersEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type MembersEntry for field 'members', but got " + value.getClass().getSimpleName());
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -1081,6 +1098,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case MEMBERS:
+          if (field.type == MEMBERS_FIELD_DESC.type) {
+            MembersEntry members;
+            members = new MembersEntry();
+            members.read(iprot);
+            return members;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -1236,6 +1263,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
       case NEW_SITE:
         NewSiteEntry newSite = (NewSiteEntry)value_;
         newSite.write(oprot);
+        return;
+      case MEMBERS:
+        MembersEntry members = (MembersEntry)value_;
+        members.write(oprot);
         return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
@@ -1427,6 +1458,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           newSite = new NewSiteEntry();
           newSite.read(iprot);
           return newSite;
+        case MEMBERS:
+          MembersEntry members;
+          members = new MembersEntry();
+          members.read(iprot);
+          return members;
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -1582,6 +1618,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         NewSiteEntry newSite = (NewSiteEntry)value_;
         newSite.write(oprot);
         return;
+      case MEMBERS:
+        MembersEntry members = (MembersEntry)value_;
+        members.write(oprot);
+        return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
     }
@@ -1662,6 +1702,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         return HISTORY_CUT_FIELD_DESC;
       case NEW_SITE:
         return NEW_SITE_FIELD_DESC;
+      case MEMBERS:
+        return MEMBERS_FIELD_DESC;
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -2152,6 +2194,19 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     value_ = java.util.Objects.requireNonNull(value,"_Fields.NEW_SITE");
   }
 
+  public MembersEntry getMembers() {
+    if (getSetField() == _Fields.MEMBERS) {
+      return (MembersEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'members' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setMembers(MembersEntry value) {
+    setField_ = _Fields.MEMBERS;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.MEMBERS");
+  }
+
   public boolean isSetServer() {
     return setField_ == _Fields.SERVER;
   }
@@ -2329,6 +2384,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
 
   public boolean isSetNewSite() {
     return setField_ == _Fields.NEW_SITE;
+  }
+
+
+  public boolean isSetMembers() {
+    return setField_ == _Fields.MEMBERS;
   }
 
 

@@ -341,13 +341,13 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
           case 1: // PROCESSES
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list242 = iprot.readListBegin();
-                struct.processes = new java.util.ArrayList<java.lang.Long>(_list242.size);
-                long _elem243;
-                for (int _i244 = 0; _i244 < _list242.size; ++_i244)
+                org.apache.thrift.protocol.TList _list250 = iprot.readListBegin();
+                struct.processes = new java.util.ArrayList<java.lang.Long>(_list250.size);
+                long _elem251;
+                for (int _i252 = 0; _i252 < _list250.size; ++_i252)
                 {
-                  _elem243 = iprot.readI64();
-                  struct.processes.add(_elem243);
+                  _elem251 = iprot.readI64();
+                  struct.processes.add(_elem251);
                 }
                 iprot.readListEnd();
               }
@@ -377,9 +377,9 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
           oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.I64, struct.processes.size()));
-            for (long _iter245 : struct.processes)
+            for (long _iter253 : struct.processes)
             {
-              oprot.writeI64(_iter245);
+              oprot.writeI64(_iter253);
             }
             oprot.writeListEnd();
           }
@@ -412,9 +412,9 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
       if (struct.isSetProcesses()) {
         {
           oprot.writeI32(struct.processes.size());
-          for (long _iter246 : struct.processes)
+          for (long _iter254 : struct.processes)
           {
-            oprot.writeI64(_iter246);
+            oprot.writeI64(_iter254);
           }
         }
       }
@@ -426,13 +426,13 @@ public class LockOutEntry implements org.apache.thrift.TBase<LockOutEntry, LockO
       java.util.BitSet incoming = iprot.readBitSet(1);
       if (incoming.get(0)) {
         {
-          org.apache.thrift.protocol.TList _list247 = iprot.readListBegin(org.apache.thrift.protocol.TType.I64);
-          struct.processes = new java.util.ArrayList<java.lang.Long>(_list247.size);
-          long _elem248;
-          for (int _i249 = 0; _i249 < _list247.size; ++_i249)
+          org.apache.thrift.protocol.TList _list255 = iprot.readListBegin(org.apache.thrift.protocol.TType.I64);
+          struct.processes = new java.util.ArrayList<java.lang.Long>(_list255.size);
+          long _elem256;
+          for (int _i257 = 0; _i257 < _list255.size; ++_i257)
           {
-            _elem248 = iprot.readI64();
-            struct.processes.add(_elem248);
+            _elem256 = iprot.readI64();
+            struct.processes.add(_elem256);
           }
         }
         struct.setProcessesIsSet(true);

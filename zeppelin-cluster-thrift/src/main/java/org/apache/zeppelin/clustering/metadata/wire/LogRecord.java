@@ -540,14 +540,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
           case 3: // OTHERS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list284 = iprot.readListBegin();
-                struct.others = new java.util.ArrayList<Request>(_list284.size);
-                @org.apache.thrift.annotation.Nullable Request _elem285;
-                for (int _i286 = 0; _i286 < _list284.size; ++_i286)
+                org.apache.thrift.protocol.TList _list292 = iprot.readListBegin();
+                struct.others = new java.util.ArrayList<Request>(_list292.size);
+                @org.apache.thrift.annotation.Nullable Request _elem293;
+                for (int _i294 = 0; _i294 < _list292.size; ++_i294)
                 {
-                  _elem285 = new Request();
-                  _elem285.read(iprot);
-                  struct.others.add(_elem285);
+                  _elem293 = new Request();
+                  _elem293.read(iprot);
+                  struct.others.add(_elem293);
                 }
                 iprot.readListEnd();
               }
@@ -588,9 +588,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
           oprot.writeFieldBegin(OTHERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.others.size()));
-            for (Request _iter287 : struct.others)
+            for (Request _iter295 : struct.others)
             {
-              _iter287.write(oprot);
+              _iter295.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -625,9 +625,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
       if (struct.isSetOthers()) {
         {
           oprot.writeI32(struct.others.size());
-          for (Request _iter288 : struct.others)
+          for (Request _iter296 : struct.others)
           {
-            _iter288.write(oprot);
+            _iter296.write(oprot);
           }
         }
       }
@@ -644,14 +644,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
       java.util.BitSet incoming = iprot.readBitSet(1);
       if (incoming.get(0)) {
         {
-          org.apache.thrift.protocol.TList _list289 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.others = new java.util.ArrayList<Request>(_list289.size);
-          @org.apache.thrift.annotation.Nullable Request _elem290;
-          for (int _i291 = 0; _i291 < _list289.size; ++_i291)
+          org.apache.thrift.protocol.TList _list297 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.others = new java.util.ArrayList<Request>(_list297.size);
+          @org.apache.thrift.annotation.Nullable Request _elem298;
+          for (int _i299 = 0; _i299 < _list297.size; ++_i299)
           {
-            _elem290 = new Request();
-            _elem290.read(iprot);
-            struct.others.add(_elem290);
+            _elem298 = new Request();
+            _elem298.read(iprot);
+            struct.others.add(_elem298);
           }
         }
         struct.setOthersIsSet(true);

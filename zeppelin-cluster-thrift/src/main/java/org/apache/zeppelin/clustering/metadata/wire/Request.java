@@ -439,14 +439,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
           case 2: // COMMANDS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list268 = iprot.readListBegin();
-                struct.commands = new java.util.ArrayList<Command>(_list268.size);
-                @org.apache.thrift.annotation.Nullable Command _elem269;
-                for (int _i270 = 0; _i270 < _list268.size; ++_i270)
+                org.apache.thrift.protocol.TList _list276 = iprot.readListBegin();
+                struct.commands = new java.util.ArrayList<Command>(_list276.size);
+                @org.apache.thrift.annotation.Nullable Command _elem277;
+                for (int _i278 = 0; _i278 < _list276.size; ++_i278)
                 {
-                  _elem269 = new Command();
-                  _elem269.read(iprot);
-                  struct.commands.add(_elem269);
+                  _elem277 = new Command();
+                  _elem277.read(iprot);
+                  struct.commands.add(_elem277);
                 }
                 iprot.readListEnd();
               }
@@ -480,9 +480,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
         oprot.writeFieldBegin(COMMANDS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.commands.size()));
-          for (Command _iter271 : struct.commands)
+          for (Command _iter279 : struct.commands)
           {
-            _iter271.write(oprot);
+            _iter279.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -509,9 +509,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
       struct.id.write(oprot);
       {
         oprot.writeI32(struct.commands.size());
-        for (Command _iter272 : struct.commands)
+        for (Command _iter280 : struct.commands)
         {
-          _iter272.write(oprot);
+          _iter280.write(oprot);
         }
       }
     }
@@ -523,14 +523,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
       struct.id.read(iprot);
       struct.setIdIsSet(true);
       {
-        org.apache.thrift.protocol.TList _list273 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.commands = new java.util.ArrayList<Command>(_list273.size);
-        @org.apache.thrift.annotation.Nullable Command _elem274;
-        for (int _i275 = 0; _i275 < _list273.size; ++_i275)
+        org.apache.thrift.protocol.TList _list281 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.commands = new java.util.ArrayList<Command>(_list281.size);
+        @org.apache.thrift.annotation.Nullable Command _elem282;
+        for (int _i283 = 0; _i283 < _list281.size; ++_i283)
         {
-          _elem274 = new Command();
-          _elem274.read(iprot);
-          struct.commands.add(_elem274);
+          _elem282 = new Command();
+          _elem282.read(iprot);
+          struct.commands.add(_elem282);
         }
       }
       struct.setCommandsIsSet(true);

@@ -437,14 +437,14 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
           case 1: // REQUESTS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list276 = iprot.readListBegin();
-                struct.requests = new java.util.ArrayList<Request>(_list276.size);
-                @org.apache.thrift.annotation.Nullable Request _elem277;
-                for (int _i278 = 0; _i278 < _list276.size; ++_i278)
+                org.apache.thrift.protocol.TList _list284 = iprot.readListBegin();
+                struct.requests = new java.util.ArrayList<Request>(_list284.size);
+                @org.apache.thrift.annotation.Nullable Request _elem285;
+                for (int _i286 = 0; _i286 < _list284.size; ++_i286)
                 {
-                  _elem277 = new Request();
-                  _elem277.read(iprot);
-                  struct.requests.add(_elem277);
+                  _elem285 = new Request();
+                  _elem285.read(iprot);
+                  struct.requests.add(_elem285);
                 }
                 iprot.readListEnd();
               }
@@ -481,9 +481,9 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
         oprot.writeFieldBegin(REQUESTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.requests.size()));
-          for (Request _iter279 : struct.requests)
+          for (Request _iter287 : struct.requests)
           {
-            _iter279.write(oprot);
+            _iter287.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -514,9 +514,9 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.requests.size());
-        for (Request _iter280 : struct.requests)
+        for (Request _iter288 : struct.requests)
         {
-          _iter280.write(oprot);
+          _iter288.write(oprot);
         }
       }
       java.util.BitSet optionals = new java.util.BitSet();
@@ -533,14 +533,14 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
     public void read(org.apache.thrift.protocol.TProtocol prot, Requests struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
-        org.apache.thrift.protocol.TList _list281 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.requests = new java.util.ArrayList<Request>(_list281.size);
-        @org.apache.thrift.annotation.Nullable Request _elem282;
-        for (int _i283 = 0; _i283 < _list281.size; ++_i283)
+        org.apache.thrift.protocol.TList _list289 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.requests = new java.util.ArrayList<Request>(_list289.size);
+        @org.apache.thrift.annotation.Nullable Request _elem290;
+        for (int _i291 = 0; _i291 < _list289.size; ++_i291)
         {
-          _elem282 = new Request();
-          _elem282.read(iprot);
-          struct.requests.add(_elem282);
+          _elem290 = new Request();
+          _elem290.read(iprot);
+          struct.requests.add(_elem290);
         }
       }
       struct.setRequestsIsSet(true);

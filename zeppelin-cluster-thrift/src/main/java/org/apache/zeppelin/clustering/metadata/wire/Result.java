@@ -924,13 +924,13 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           case 7: // OWNERS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list292 = iprot.readListBegin();
-                struct.owners = new java.util.ArrayList<java.lang.String>(_list292.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem293;
-                for (int _i294 = 0; _i294 < _list292.size; ++_i294)
+                org.apache.thrift.protocol.TList _list300 = iprot.readListBegin();
+                struct.owners = new java.util.ArrayList<java.lang.String>(_list300.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem301;
+                for (int _i302 = 0; _i302 < _list300.size; ++_i302)
                 {
-                  _elem293 = iprot.readString();
-                  struct.owners.add(_elem293);
+                  _elem301 = iprot.readString();
+                  struct.owners.add(_elem301);
                 }
                 iprot.readListEnd();
               }
@@ -997,9 +997,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           oprot.writeFieldBegin(OWNERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.owners.size()));
-            for (java.lang.String _iter295 : struct.owners)
+            for (java.lang.String _iter303 : struct.owners)
             {
-              oprot.writeString(_iter295);
+              oprot.writeString(_iter303);
             }
             oprot.writeListEnd();
           }
@@ -1058,9 +1058,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       if (struct.isSetOwners()) {
         {
           oprot.writeI32(struct.owners.size());
-          for (java.lang.String _iter296 : struct.owners)
+          for (java.lang.String _iter304 : struct.owners)
           {
-            oprot.writeString(_iter296);
+            oprot.writeString(_iter304);
           }
         }
       }
@@ -1093,13 +1093,13 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       }
       if (incoming.get(4)) {
         {
-          org.apache.thrift.protocol.TList _list297 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.owners = new java.util.ArrayList<java.lang.String>(_list297.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem298;
-          for (int _i299 = 0; _i299 < _list297.size; ++_i299)
+          org.apache.thrift.protocol.TList _list305 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.owners = new java.util.ArrayList<java.lang.String>(_list305.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem306;
+          for (int _i307 = 0; _i307 < _list305.size; ++_i307)
           {
-            _elem298 = iprot.readString();
-            struct.owners.add(_elem298);
+            _elem306 = iprot.readString();
+            struct.owners.add(_elem306);
           }
         }
         struct.setOwnersIsSet(true);

@@ -342,14 +342,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
           case 1: // RESULTS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list300 = iprot.readListBegin();
-                struct.results = new java.util.ArrayList<Result>(_list300.size);
-                @org.apache.thrift.annotation.Nullable Result _elem301;
-                for (int _i302 = 0; _i302 < _list300.size; ++_i302)
+                org.apache.thrift.protocol.TList _list308 = iprot.readListBegin();
+                struct.results = new java.util.ArrayList<Result>(_list308.size);
+                @org.apache.thrift.annotation.Nullable Result _elem309;
+                for (int _i310 = 0; _i310 < _list308.size; ++_i310)
                 {
-                  _elem301 = new Result();
-                  _elem301.read(iprot);
-                  struct.results.add(_elem301);
+                  _elem309 = new Result();
+                  _elem309.read(iprot);
+                  struct.results.add(_elem309);
                 }
                 iprot.readListEnd();
               }
@@ -378,9 +378,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (Result _iter303 : struct.results)
+          for (Result _iter311 : struct.results)
           {
-            _iter303.write(oprot);
+            _iter311.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -406,9 +406,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.results.size());
-        for (Result _iter304 : struct.results)
+        for (Result _iter312 : struct.results)
         {
-          _iter304.write(oprot);
+          _iter312.write(oprot);
         }
       }
     }
@@ -417,14 +417,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
     public void read(org.apache.thrift.protocol.TProtocol prot, Results struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
-        org.apache.thrift.protocol.TList _list305 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.results = new java.util.ArrayList<Result>(_list305.size);
-        @org.apache.thrift.annotation.Nullable Result _elem306;
-        for (int _i307 = 0; _i307 < _list305.size; ++_i307)
+        org.apache.thrift.protocol.TList _list313 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.results = new java.util.ArrayList<Result>(_list313.size);
+        @org.apache.thrift.annotation.Nullable Result _elem314;
+        for (int _i315 = 0; _i315 < _list313.size; ++_i315)
         {
-          _elem306 = new Result();
-          _elem306.read(iprot);
-          struct.results.add(_elem306);
+          _elem314 = new Result();
+          _elem314.read(iprot);
+          struct.results.add(_elem314);
         }
       }
       struct.setResultsIsSet(true);

@@ -344,15 +344,15 @@ public class RightSettingsEntry implements org.apache.thrift.TBase<RightSettings
           case 1: // SETTINGS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map250 = iprot.readMapBegin();
-                struct.settings = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map250.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key251;
-                @org.apache.thrift.annotation.Nullable java.lang.String _val252;
-                for (int _i253 = 0; _i253 < _map250.size; ++_i253)
+                org.apache.thrift.protocol.TMap _map258 = iprot.readMapBegin();
+                struct.settings = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map258.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key259;
+                @org.apache.thrift.annotation.Nullable java.lang.String _val260;
+                for (int _i261 = 0; _i261 < _map258.size; ++_i261)
                 {
-                  _key251 = iprot.readString();
-                  _val252 = iprot.readString();
-                  struct.settings.put(_key251, _val252);
+                  _key259 = iprot.readString();
+                  _val260 = iprot.readString();
+                  struct.settings.put(_key259, _val260);
                 }
                 iprot.readMapEnd();
               }
@@ -381,10 +381,10 @@ public class RightSettingsEntry implements org.apache.thrift.TBase<RightSettings
         oprot.writeFieldBegin(SETTINGS_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING, struct.settings.size()));
-          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter254 : struct.settings.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter262 : struct.settings.entrySet())
           {
-            oprot.writeString(_iter254.getKey());
-            oprot.writeString(_iter254.getValue());
+            oprot.writeString(_iter262.getKey());
+            oprot.writeString(_iter262.getValue());
           }
           oprot.writeMapEnd();
         }
@@ -410,10 +410,10 @@ public class RightSettingsEntry implements org.apache.thrift.TBase<RightSettings
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.settings.size());
-        for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter255 : struct.settings.entrySet())
+        for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter263 : struct.settings.entrySet())
         {
-          oprot.writeString(_iter255.getKey());
-          oprot.writeString(_iter255.getValue());
+          oprot.writeString(_iter263.getKey());
+          oprot.writeString(_iter263.getValue());
         }
       }
     }
@@ -422,15 +422,15 @@ public class RightSettingsEntry implements org.apache.thrift.TBase<RightSettings
     public void read(org.apache.thrift.protocol.TProtocol prot, RightSettingsEntry struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
-        org.apache.thrift.protocol.TMap _map256 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
-        struct.settings = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map256.size);
-        @org.apache.thrift.annotation.Nullable java.lang.String _key257;
-        @org.apache.thrift.annotation.Nullable java.lang.String _val258;
-        for (int _i259 = 0; _i259 < _map256.size; ++_i259)
+        org.apache.thrift.protocol.TMap _map264 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
+        struct.settings = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map264.size);
+        @org.apache.thrift.annotation.Nullable java.lang.String _key265;
+        @org.apache.thrift.annotation.Nullable java.lang.String _val266;
+        for (int _i267 = 0; _i267 < _map264.size; ++_i267)
         {
-          _key257 = iprot.readString();
-          _val258 = iprot.readString();
-          struct.settings.put(_key257, _val258);
+          _key265 = iprot.readString();
+          _val266 = iprot.readString();
+          struct.settings.put(_key265, _val266);
         }
       }
       struct.setSettingsIsSet(true);

@@ -965,14 +965,14 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
           case 8: // LIVES
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list308 = iprot.readListBegin();
-                struct.lives = new java.util.ArrayList<Life>(_list308.size);
-                @org.apache.thrift.annotation.Nullable Life _elem309;
-                for (int _i310 = 0; _i310 < _list308.size; ++_i310)
+                org.apache.thrift.protocol.TList _list316 = iprot.readListBegin();
+                struct.lives = new java.util.ArrayList<Life>(_list316.size);
+                @org.apache.thrift.annotation.Nullable Life _elem317;
+                for (int _i318 = 0; _i318 < _list316.size; ++_i318)
                 {
-                  _elem309 = new Life();
-                  _elem309.read(iprot);
-                  struct.lives.add(_elem309);
+                  _elem317 = new Life();
+                  _elem317.read(iprot);
+                  struct.lives.add(_elem317);
                 }
                 iprot.readListEnd();
               }
@@ -1045,9 +1045,9 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
           oprot.writeFieldBegin(LIVES_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.lives.size()));
-            for (Life _iter311 : struct.lives)
+            for (Life _iter319 : struct.lives)
             {
-              _iter311.write(oprot);
+              _iter319.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1092,9 +1092,9 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
       if (struct.isSetLives()) {
         {
           oprot.writeI32(struct.lives.size());
-          for (Life _iter312 : struct.lives)
+          for (Life _iter320 : struct.lives)
           {
-            _iter312.write(oprot);
+            _iter320.write(oprot);
           }
         }
       }
@@ -1122,14 +1122,14 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
       }
       if (incoming.get(1)) {
         {
-          org.apache.thrift.protocol.TList _list313 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.lives = new java.util.ArrayList<Life>(_list313.size);
-          @org.apache.thrift.annotation.Nullable Life _elem314;
-          for (int _i315 = 0; _i315 < _list313.size; ++_i315)
+          org.apache.thrift.protocol.TList _list321 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.lives = new java.util.ArrayList<Life>(_list321.size);
+          @org.apache.thrift.annotation.Nullable Life _elem322;
+          for (int _i323 = 0; _i323 < _list321.size; ++_i323)
           {
-            _elem314 = new Life();
-            _elem314.read(iprot);
-            struct.lives.add(_elem314);
+            _elem322 = new Life();
+            _elem322.read(iprot);
+            struct.lives.add(_elem322);
           }
         }
         struct.setLivesIsSet(true);

@@ -933,13 +933,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           case 6: // ACTOR
             if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
               {
-                org.apache.thrift.protocol.TSet _set260 = iprot.readSetBegin();
-                struct.actor = new java.util.HashSet<java.lang.String>(2*_set260.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem261;
-                for (int _i262 = 0; _i262 < _set260.size; ++_i262)
+                org.apache.thrift.protocol.TSet _set268 = iprot.readSetBegin();
+                struct.actor = new java.util.HashSet<java.lang.String>(2*_set268.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem269;
+                for (int _i270 = 0; _i270 < _set268.size; ++_i270)
                 {
-                  _elem261 = iprot.readString();
-                  struct.actor.add(_elem261);
+                  _elem269 = iprot.readString();
+                  struct.actor.add(_elem269);
                 }
                 iprot.readSetEnd();
               }
@@ -1006,9 +1006,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           oprot.writeFieldBegin(ACTOR_FIELD_DESC);
           {
             oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.actor.size()));
-            for (java.lang.String _iter263 : struct.actor)
+            for (java.lang.String _iter271 : struct.actor)
             {
-              oprot.writeString(_iter263);
+              oprot.writeString(_iter271);
             }
             oprot.writeSetEnd();
           }
@@ -1069,9 +1069,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       if (struct.isSetActor()) {
         {
           oprot.writeI32(struct.actor.size());
-          for (java.lang.String _iter264 : struct.actor)
+          for (java.lang.String _iter272 : struct.actor)
           {
-            oprot.writeString(_iter264);
+            oprot.writeString(_iter272);
           }
         }
       }
@@ -1102,13 +1102,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       }
       if (incoming.get(3)) {
         {
-          org.apache.thrift.protocol.TSet _set265 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.actor = new java.util.HashSet<java.lang.String>(2*_set265.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem266;
-          for (int _i267 = 0; _i267 < _set265.size; ++_i267)
+          org.apache.thrift.protocol.TSet _set273 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.actor = new java.util.HashSet<java.lang.String>(2*_set273.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem274;
+          for (int _i275 = 0; _i275 < _set273.size; ++_i275)
           {
-            _elem266 = iprot.readString();
-            struct.actor.add(_elem266);
+            _elem274 = iprot.readString();
+            struct.actor.add(_elem274);
           }
         }
         struct.setActorIsSet(true);

@@ -534,7 +534,8 @@ public final class MetadataServer implements AutoCloseable {
                 .filter(server -> statusClient.conflict(server).isPresent())
                 .collect(Collectors.toList()),
             troubled)
-        .withReturned(reachability.returned());
+        .withReturned(reachability.returned())
+        .withSilences(reachability.silences());
   }
 
   /** Called on threads of Ratis, which must not block. */

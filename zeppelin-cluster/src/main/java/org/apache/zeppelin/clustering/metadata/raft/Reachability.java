@@ -2,12 +2,15 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.Maps;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -56,8 +59,17 @@ final class Reachability {
   /** Servers that do not answer. The value is true if the TLS handshake failed. */
   private final Map<String, Boolean> faults = new ConcurrentHashMap<>();
 
-  /** When each server answered again, if it has not failed since. */
+  /** When each server answered again or was added, if it has not failed since. */
   private final Map<String, Long> returnNanos = new ConcurrentHashMap<>();
+
+  /** The servers that have answered since the start of this one. */
+  private final Set<String> answered = ConcurrentHashMap.newKeySet();
+
+  /** When each of them failed first, if it has not answered since. */
+  private final Map<String, Long> failureNanos = new ConcurrentHashMap<>();
+
+  /** The servers to poll in the last round. */
+  private volatile List<String> known = List.of();
 
   private final Set<String> being = ConcurrentHashMap.newKeySet();
   private final ExecutorService askers = DaemonThreads.pool("metadata-reach-ask");
@@ -87,6 +99,7 @@ final class Reachability {
   }
 
   void start() {
+    known = List.copyOf(others.get());
     DaemonThreads.repeat(clock, this::askAll, 0, ASK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -95,9 +108,23 @@ final class Reachability {
     return others.get().stream().filter(faults::containsKey).collect(Collectors.toList());
   }
 
-  /** Servers that have begun to answer again in the last minute. */
+  /** Servers that were added in the last minute, or have begun to answer again. */
   List<String> returned() {
-    return List.copyOf(returnNanos.keySet());
+    Set<String> returned = new TreeSet<>(added(others.get()));
+    returned.addAll(returnNanos.keySet());
+    return List.copyOf(returned);
+  }
+
+  /** A server must answer to be added. */
+  private List<String> added(List<String> present) {
+    List<String> former = known;
+    return present.stream().filter(it -> !former.contains(it)).collect(Collectors.toList());
+  }
+
+  /** For how long the {@link #missing} servers have failed, without those that never answered. */
+  Map<String, Duration> silences() {
+    long now = System.nanoTime();
+    return Map.copyOf(Maps.transformValues(failureNanos, since -> Duration.ofNanos(now - since)));
   }
 
   void close() {
@@ -113,6 +140,10 @@ final class Reachability {
     List<String> present = others.get();
     // A removed server is not polled any more, and would count as unreachable for ever.
     faults.keySet().retainAll(present);
+    failureNanos.keySet().retainAll(present);
+    answered.retainAll(present);
+    added(present).forEach(server -> returnNanos.put(server, System.nanoTime()));
+    known = List.copyOf(present);
     returnNanos.values().removeIf(since -> System.nanoTime() - since > RETURN_NANOS);
     for (String server : turns.take(present, voting, voting.contains(self), faults.isEmpty())) {
       // One request at a time: a paused server would accumulate them.
@@ -123,8 +154,11 @@ final class Reachability {
   }
 
   private void ask(String server) {
+    long askedNanos = System.nanoTime();
     try {
       told.accept(statusClient.ask(server));
+      answered.add(server);
+      failureNanos.remove(server);
       if (faults.containsKey(server)) {
         returnNanos.put(server, System.nanoTime());
         faults.remove(server);
@@ -136,6 +170,9 @@ final class Reachability {
         return;
       }
       returnNanos.remove(server);
+      if (answered.contains(server)) {
+        failureNanos.putIfAbsent(server, askedNanos);
+      }
       boolean handshake = isHandshake(e);
       if (!Objects.equals(faults.put(server, handshake), handshake)) {
         LOG.warn("Server does not answer server={} reason={}", server, reason(e));

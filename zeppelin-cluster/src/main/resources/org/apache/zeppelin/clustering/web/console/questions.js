@@ -165,12 +165,13 @@ export function questions(status, names, refresh) {
         title: `Drain ${names(server.id)}?`,
         lines: [
           `Its ${count(server.noteCount || 0, 'open note')} will move to ${others}. Users do not notice. A note in which something runs moves when that has ended.`,
-          server.stop?.verdict === 'unsafe' ? `Do not stop it afterwards: ${server.stop.reason}.` : 'This page then says when you can stop it.'],
+          server.stop?.verdict === 'unsafe' ? `Do not stop it afterwards: ${server.stop.reason}.`
+            : 'This page then says when you can stop it. If it will not come back, choose “Remove” before the stop.'],
         content: h('fieldset', null,
           h('legend', null, own.length === 0 ? 'What happens to its processes?' : `What happens to its processes (${list(own.map(title))})?`),
           choice('processes', 'stay', true, 'They go on', 'To restart Zeppelin while the machine stays on. Nobody loses anything.'),
           choice('processes', 'restart', false, 'They end, and start again on another server',
-            'To switch the machine off. Each ends when nothing runs in it. Its users lose their variables.')),
+            'To switch the machine off, or to remove the server. Each ends when nothing runs in it. Its users lose their variables.')),
         yes: `Drain ${names(server.id)}`, did: `The drain of ${names(server.id)} has begun.`,
         send: form => call('POST', path('servers', server.id, 'drain'), {processes: form.get('processes')})
       }, refresh);
@@ -189,12 +190,17 @@ export function questions(status, names, refresh) {
     }, 'POST', 'leader', {server: server.id}),
 
     remove(server) {
-      const rest = voters.filter(other => other !== server);
+      const rest = servers.filter(other => other.role && other !== server);
+      // A listener gets the vote of the removed server.
+      const voting = [...voters.filter(other => other !== server), ...rest.filter(other => other.role === 'listener' && works(other))]
+        .slice(0, voters.length);
       question({
         title: `Remove ${names(server.id)} from the cluster?`,
         lines: [
-          `${list(rest.map(other => names(other.id)))} will remain. ${afterwards(rest.length, rest.filter(works).length)}`,
-          `${names(server.id)} serves nobody any more, even if it comes back. To use it again, delete its directory zeppelin.cluster.dir and add it.`],
+          `${list(rest.map(other => names(other.id)))} will remain. ${afterwards(voting.length, voting.filter(works).length)}`,
+          `${names(server.id)} serves nobody any more, even if it comes back. To use it again, move its directory zeppelin.cluster.dir aside and add it.`,
+          server.id === status.server && 'This page comes from that server. Open it on another one afterwards.',
+          `Then ${works(server) ? 'stop its Zeppelin, and ' : ''}take it out of the load balancer and zeppelin.cluster.addr.`],
         yes: `Remove ${names(server.id)}`, harm: true, did: `${names(server.id)} is removed.`
       }, 'DELETE', path('servers', server.id));
     },
@@ -211,7 +217,7 @@ export function questions(status, names, refresh) {
           h('label', null, 'Address of the new server',
             h('input', {class: 'field', name: 'address', required: true, placeholder: 'host:port', pattern: '.+:[0-9]+', autofocus: true, autocomplete: 'off'})),
           h('p', null, 'Users notice nothing.')],
-        yes: 'Add server', did: 'The server is added.',
+        yes: 'Add server', did: 'The server is added. It serves users as soon as it has joined.',
         send: form => call('POST', 'servers', {address: form.get('address').trim()})
       }, refresh);
     },

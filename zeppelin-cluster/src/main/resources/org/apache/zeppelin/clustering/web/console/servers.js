@@ -17,7 +17,15 @@ function chart(samples) {
     line && h('path', {d: line}));
 }
 
+const isEmpty = ({left}) => left && left.notes + left.processes + left.runs === 0;
+
 function state(server, majority) {
+  if (!server.role) {
+    return h('small', null, 'Removed. Stop its Zeppelin.');
+  }
+  if (server.absence) {
+    return h('small', null, server.absence === 'joining' ? 'Joining' : ['Drained, and stopped ', ago(server.since)]);
+  }
   if (server.state === 'OFFLINE') {
     return server.since
       ? h('small', {class: 'error'}, 'Stopped answering ', ago(server.since))
@@ -25,22 +33,25 @@ function state(server, majority) {
   }
   return h('small', null,
     !majority ? 'Cannot save. ' : server.failing && 'Operations fail. ',
-    server.drain ? 'Being drained' : 'Up ',
+    !server.drain ? 'Up ' : isEmpty(server) ? 'Drained' : 'Being drained',
     !server.drain && (since(server.startTime) || ''),
     majority && !server.drain && server.release && `, release ${server.release}`);
 }
 
 const iconOf = (server, majority) =>
-  server.state === 'OFFLINE' ? icon('error', 'error')
+  server.absence === 'joining' ? icon('wait', 'info')
+    : server.absence || !server.role ? icon('stop', 'idle')
+    : server.state === 'OFFLINE' ? icon('error', 'error')
     : !majority || server.failing ? icon('warning', 'warning')
     : server.drain ? icon('drain', 'info') : icon('ok', 'ok');
 
 function actions(server, servers, ask) {
+  const remove = action('Remove', () => ask.remove(server));
   if (server.state === 'OFFLINE') {
-    return server.role && action('Remove', () => ask.remove(server));
+    return server.absence !== 'joining' && remove;
   }
   if (server.drain) {
-    return action('Cancel drain', () => ask.cancelDrain(server));
+    return [action('Cancel drain', () => ask.cancelDrain(server)), isEmpty(server) && remove];
   }
   const others = servers.some(other => other !== server && other.state === 'ONLINE');
   return [
@@ -66,9 +77,9 @@ function serverRow(server, {status, names, ask, mayAct}) {
     valued(server.diskFree, number('Disk free', '', works && server.diskCapacity > 0 && size(server.diskFree))),
     number('Notes', '', server.noteCount),
     number('Processes', '', server.machineProcesses ?? server.processes),
-    cell('acts',
-      mayAct && works && action('Log', () => ask.serverLog(server)),
-      mayAct && actions(server, status.servers, ask)));
+    cell('acts', mayAct && server.role && [
+      works && action('Log', () => ask.serverLog(server)),
+      actions(server, status.servers, ask)]));
 }
 
 export const servers = view =>

@@ -11,8 +11,11 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.security.SignatureException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLHandshakeException;
 import org.apache.zeppelin.clustering.metadata.Await;
@@ -77,6 +80,59 @@ public class ReachabilityTest {
           .ask("gone:1");
       others.add("gone:1");
       assertEquals("no answer is known yet", List.of(), reachability.missing());
+    } finally {
+      reachability.close();
+    }
+  }
+
+  @Test
+  public void anAddedServerIsJoiningAtOnceAndUntilItFails() throws Exception {
+    List<String> others = new CopyOnWriteArrayList<>(List.of("old:1"));
+    PeerStatusClient client = mock(PeerStatusClient.class);
+    AtomicBoolean runs = new AtomicBoolean(true);
+    Semaphore polls = new Semaphore(0);
+    when(client.ask("new:1")).then(call -> answer(polls, runs.get()));
+    Reachability reachability =
+        new Reachability("self:1", () -> others, List::of, client, status -> {}, server -> {});
+    reachability.start();
+    try {
+      others.add("new:1");
+      assertEquals(List.of("new:1"), reachability.returned());
+      Await.until("two polls", () -> polls.tryAcquire(2));
+      assertEquals(List.of("new:1"), reachability.returned());
+      runs.set(false);
+      Await.until("the failure", () -> reachability.returned().isEmpty());
+    } finally {
+      reachability.close();
+    }
+  }
+
+  private static PeerStatus answer(Semaphore polls, boolean runs) throws ConnectException {
+    polls.release();
+    if (!runs) {
+      throw new ConnectException("Connection refused");
+    }
+    return null;
+  }
+
+  @Test
+  public void onlyAServerThatHasAnsweredHasATimeOfSilence() throws Exception {
+    PeerStatusClient client = mock(PeerStatusClient.class);
+    AtomicBoolean runs = new AtomicBoolean(true);
+    Semaphore polls = new Semaphore(0);
+    when(client.ask("lost:1")).then(call -> answer(polls, runs.get()));
+    when(client.ask("off:1")).thenThrow(new ConnectException("Connection refused"));
+    List<String> others = List.of("lost:1", "off:1");
+    Reachability reachability =
+        new Reachability("self:1", () -> others, List::of, client, status -> {}, server -> {});
+    reachability.start();
+    try {
+      Await.until("an answer", polls::tryAcquire);
+      runs.set(false);
+      Await.until("both failures", () -> reachability.missing().equals(others));
+      assertEquals(Set.of("lost:1"), reachability.silences().keySet());
+      runs.set(true);
+      Await.until("the return", () -> reachability.silences().isEmpty());
     } finally {
       reachability.close();
     }
