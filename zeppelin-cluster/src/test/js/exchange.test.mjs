@@ -706,3 +706,38 @@ for (const offline of [false, true]) {
     assert.deepEqual(stage.saved().paragraphs[0], {id: 'p0', title: 'mine', text: 'x', value: 'new'});
   });
 }
+
+scenario('a stopped schedule is shown until the server takes that back, or the note is opened again or left', (world, tab) => {
+  const shown = (noteId, notice) => {
+    tab.exchange.fromServer({op: 'CLUSTER_SCHEDULE', data: {noteId, notice}});
+    return tab.states.schedule;
+  };
+  assert.deepEqual([shown('n', 'stopped'), shown('m', ''), shown('n', ''), shown('n', 'paused')], ['stopped', 'stopped', '', 'paused']);
+  world.owner.crash();
+  world.settle();
+  assert.deepEqual([tab.states.schedule, tab.shown], ['', []]);
+
+  shown('n', 'stopped');
+  tab.exchange.page.shows = () => false;
+  world.pass(1);
+  assert.deepEqual([tab.states.schedule, shown('n', 'stopped')], ['', '']);
+});
+
+scenario('a lock-out is shown, and is the reason of each refusal until the next login', (world, tab) => {
+  const refusal = () => {
+    tab.type('n1', `x ${tab.told.length}`);
+    tab.blur();
+    tab.connection.up.length = 0;
+    const {number} = tab.exchange.unsaved()[0];
+    tab.exchange.fromServer({op: 'CLUSTER_RECEIPT', data: {outcome: 'refused', number, reason: 'Your login has ended'}});
+    return tab.told.at(-1);
+  };
+  tab.exchange.fromServer({op: 'SESSION_LOGOUT', data: {info: 'You are locked out.', lockedOut: true}});
+  assert.deepEqual([tab.states.login, tab.shown], ['You are locked out.', ['SESSION_LOGOUT']]);
+  assert.equal(refusal(), 'This text was not saved. You are locked out.');
+
+  tab.exchange.logOut();
+  tab.send('GET_NOTE', {id: 'n'});
+  world.settle();
+  assert.equal(refusal(), 'This text was not saved. Your login has ended.');
+});

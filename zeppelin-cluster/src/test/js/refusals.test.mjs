@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import {guardCalls, tellRefusedSettings} from './script.mjs';
+import {guardCalls, tellRefusedLogins, tellRefusedSettings} from './script.mjs';
 
 function told(method, path, status, response) {
   class Request extends EventTarget {
@@ -12,6 +12,7 @@ function told(method, path, status, response) {
   }
   const sentences = [];
   tellRefusedSettings(Request.prototype, (sentence) => sentences.push(sentence));
+  tellRefusedLogins(Request.prototype, (sentence) => sentences.push(sentence));
   const request = Object.assign(new Request(), {status, response});
   request.open(method, `http://host/zeppelin/api/${path}`);
   request.dispatchEvent(new Event('loadend'));
@@ -23,6 +24,14 @@ test('the page tells why an interpreter setting was not saved', () => {
   assert.match(told('PUT', 'interpreter/setting/sh', 400, '{"message":"300 potatoes"}'), /has failed.*300 potatoes/);
   assert.match(told('POST', 'interpreter/setting', 502, '<html>'), /status 502/);
   assert.match(told('PUT', 'interpreter/setting/sh', 0, ''), /no server has answered/);
+});
+
+test('a login that fails for another reason than its password says so', () => {
+  assert.match(told('POST', 'login', 403, '<h2>User eve is locked out. An administrator can</h2>'), /^You are locked out/);
+  assert.match(told('POST', 'login', 503, '{"message":"no majority"}'), /has failed.*no majority/);
+  assert.equal(told('POST', 'login', 403, '{"status":"FORBIDDEN","message":""}'), '');
+  assert.equal(told('POST', 'login', 200, '{"body":{"principal":"x is locked out"}}'), '');
+  assert.equal(told('POST', 'login/logout', 500, '{}'), '');
 });
 
 test('other requests are left to Zeppelin', () => {

@@ -13,5 +13,5 @@ const line = source.replace(/\/\*[* ].*?\*\//gs, '').replace(/^(import .*|export
 
 export const {
   applyPatch, changed, differences, digest, Editors, encodeHalves, Exchange, fillIn, follow, guardCalls, hunks, keepingTitle, Link,
-  longTexts, makePatch, merge, movedSelection, Past, signsIn, startOfPatch, tellRefusedSettings,
+  longTexts, makePatch, merge, movedSelection, Past, signsIn, startOfPatch, tellRefusedLogins, tellRefusedSettings,
 } = runInThisContext(`(function () {'use strict';${line} return {${names}};})()`);

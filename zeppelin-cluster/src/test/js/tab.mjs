@@ -49,6 +49,7 @@ export class Tab {
     this.markedAsSent = [];
     this.typedAt = {};
     this.afterStep = [];
+    this.states = {};
     this.exchange = new (world.plain ? Direct : Exchange)(name, {
       show: (message) => this.show(structuredClone(message)),
       editor: (id) => world.unknownEditors ? undefined : this.editor(id) && {
@@ -64,6 +65,7 @@ export class Tab {
       keepFocus: () => this.focusKept++,
       markAsSent: (id) => this.markedAsSent.push(id),
       typedAt: (id) => this.typedAt[id ?? 'anywhere'] ?? 0,
+      state: (subject, sentence) => this.states[subject] = sentence,
       tell: (sentence, unsaved, closed) => {
         this.closers.push(closed);
         this.told.push(sentence);

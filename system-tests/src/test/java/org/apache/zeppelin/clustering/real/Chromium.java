@@ -6,6 +6,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -117,6 +119,14 @@ final class Chromium implements AutoCloseable {
   byte[] screenshot() throws IOException, InterruptedException {
     return Base64.getDecoder()
         .decode(send("GET", "/session/" + session + "/screenshot", null).getAsString());
+  }
+
+  /** Saves a screenshot if there is the option {@code -Dcluster.pictures=DIR}. */
+  void picture(String name) throws IOException, InterruptedException {
+    String directory = System.getProperty("cluster.pictures");
+    if (directory != null) {
+      Files.write(Path.of(directory, name + ".png"), screenshot());
+    }
   }
 
   /** Runs a script and returns its result, after its promise if it has one. */

@@ -4,8 +4,6 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assume.assumeTrue;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +58,7 @@ public class HistoryPageIT {
     browser.open(url + "/api/cluster/console/#runs");
     click("[aria-label='History of Sales']", "");
     awaitText("REST API");
-    picture("runs");
+    browser.picture("runs");
     click(".history tbody tr:nth-child(2) a", "Succeeded");
     awaitText("Sales of Monday");
     SHARED.startIfDown(owner);
@@ -77,7 +75,7 @@ public class HistoryPageIT {
     // Without a reload of the page.
     awaitText(DELETED);
     int owner = kill(owner());
-    picture("versions");
+    browser.picture("versions");
     assertEquals(
         "a long list scrolls",
         "auto",
@@ -103,7 +101,7 @@ public class HistoryPageIT {
     kill(owner);
     open("/api/cluster/console/#removed");
     awaitText("Delete for good");
-    picture("removed");
+    browser.picture("removed");
     click("#list button", "Restore");
     click("dialog button", "Restore the note");
     click("#done a", "Sales");
@@ -131,14 +129,14 @@ public class HistoryPageIT {
     browser.run(
         "return document.querySelector('dialog input').value = arguments[0]",
         bob.notePaths(1).get(note));
-    picture("choose");
+    browser.picture("choose");
     click("dialog button", "Show its versions");
     awaitText("What to delete");
     browser.run("return document.querySelector('dialog select').value = 'all'");
-    picture("purge");
+    browser.picture("purge");
     click("dialog button", "Delete for good");
     awaitText("Zeppelin's log files");
-    picture("purged");
+    browser.picture("purged");
     click("dialog button", "Close");
     bob.awaitBody(1, "/cluster/history/" + note, "\"versions\":[]");
   }
@@ -152,7 +150,7 @@ public class HistoryPageIT {
     browser.run(
         "return document.querySelector('dialog input').value ="
             + " document.querySelector('dialog option[value=\"/Drafts\"]').value");
-    picture("folder");
+    browser.picture("folder");
     click("dialog button", "Restore the folder");
     awaitText("Restored 2 notes.");
     bob.await("the notes", () -> bob.notePaths(1), all -> all.containsValue("/Drafts/Old/Costs"));
@@ -186,12 +184,5 @@ public class HistoryPageIT {
             + ".find(one => one.textContent.includes(arguments[1]) && !one.disabled);"
             + " found?.click(); return found ? '' : 'Page: ' + document.body.innerText";
     bob.await(selector + " " + text, () -> browser.run(script, selector, text), String::isEmpty);
-  }
-
-  private void picture(String name) throws Exception {
-    String directory = System.getProperty("cluster.pictures");
-    if (directory != null) {
-      Files.write(Path.of(directory, name + ".png"), browser.screenshot());
-    }
   }
 }

@@ -13,6 +13,7 @@ import static org.junit.Assert.assertTrue;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Rule;
@@ -45,6 +47,13 @@ public class LockOutCases {
 
   private static void assertOut(String name) {
     assertHas(assertThrows(IOException.class, () -> as(name)).getMessage(), "is locked out");
+  }
+
+  /** Returns the status and the body of the answer. */
+  private static String wrongPassword(String name) throws IOException, InterruptedException {
+    String user = URLEncoder.encode(name, StandardCharsets.UTF_8);
+    HttpResponse<String> answer = new Caller().requestLogin(ann.url(1), user, "wrong", 60);
+    return answer.statusCode() + " " + answer.body();
   }
 
   private static void awaitLoggedOut(RealCluster user) throws Exception {
@@ -83,6 +92,7 @@ public class LockOutCases {
       awaitLoggedOut(user);
       ann.await("the end", () -> token.status(ann.url(1), "/notebook"), status -> status == 401);
       assertOut(name);
+      assertEquals(wrongPassword("nobody"), wrongPassword(name));
       assertEquals(name, command("ann", 0, "lock-out").strip());
       command("ann", 0, "lock-out", name, "--lift");
       as(name).get(1, "/notebook");
@@ -256,16 +266,16 @@ public class LockOutCases {
               + " form.deleteCredentials.click(); return ''",
           name);
       ann.awaitText("the list", browser::text, "Nobody is locked out");
-      picture(browser, "lock-out");
+      browser.picture("lock-out");
       press(browser, "Lock out");
       ann.awaitText("the report", browser::text, "Credentials: deleted");
-      picture(browser, "locked-out");
+      browser.picture("locked-out");
       assertOut(name);
 
       press(browser, "Close");
       press(browser, "Lock out a user");
       ann.awaitText("the list", browser::text, "Lift");
-      picture(browser, "lock-outs");
+      browser.picture("lock-outs");
       press(browser, "Lift");
       press(browser, "Lift the lock-out");
       ann.awaitText("the list", browser::text, "Nobody is locked out");
@@ -275,13 +285,5 @@ public class LockOutCases {
 
   private static void press(Chromium browser, String button) throws Exception {
     ann.await("button " + button, () -> browser.run(ConsoleCases.PRESS, button), "true"::equals);
-  }
-
-  /** {@code -Dcluster.pictures=DIR} saves screenshots. */
-  private static void picture(Chromium browser, String name) throws Exception {
-    String directory = System.getProperty("cluster.pictures");
-    if (directory != null) {
-      Files.write(Path.of(directory, name + ".png"), browser.screenshot());
-    }
   }
 }

@@ -11,5 +11,7 @@ public enum Account {
    */
   ABSENT_AT_START,
   /** The account does not exist. */
-  ABSENT
+  ABSENT,
+  /** The user is locked out, whether or not the account exists. */
+  LOCKED_OUT
 }

@@ -171,6 +171,7 @@ final class UserLogins {
    */
   private boolean isRemoved(Account account, long since) {
     return account == Account.ABSENT
+        || account == Account.LOCKED_OUT
         || (account == Account.ABSENT_AT_START && since <= Math.max(configuredAt, restoredAt()));
   }
 
@@ -195,10 +196,25 @@ final class UserLogins {
   }
 
   private void endRemoved() {
-    endRemovedLogins();
-    tokens.allKnown().stream()
-        .filter(this::lacksAccount)
-        .forEach(token -> refusals.refuse(token, userOf(token.value().getPrincipals())));
+    Map<Boolean, List<Row<LoginEntry>>> gone =
+        entries.allKnown().stream()
+            .filter(this::isRemoved)
+            .collect(Collectors.partitioningBy(it -> isLockedOut(it.value().getPrincipals())));
+    endLogins(gone.get(true), "the user is locked out");
+    endLogins(
+        gone.get(false), "the Shiro configuration of this server has no account for the user");
+    for (Row<TokenEntry> token : tokens.allKnown()) {
+      List<LoginPrincipal> principals = token.value().getPrincipals();
+      if (isLockedOut(principals)) {
+        revoke(List.of(token));
+      } else if (lacksAccount(token)) {
+        refusals.refuse(token, userOf(principals));
+      }
+    }
+  }
+
+  private boolean isLockedOut(List<LoginPrincipal> principals) {
+    return principals.stream().allMatch(each -> accounts.apply(each) == Account.LOCKED_OUT);
   }
 
   /** Logs first: without a majority, the deletion fails here and is committed later. */
@@ -212,19 +228,13 @@ final class UserLogins {
     tokens.removeAll(revoked);
   }
 
-  private void endRemovedLogins() {
-    List<Row<LoginEntry>> gone =
-        entries.allKnown().stream().filter(this::isRemoved).collect(Collectors.toList());
+  private void endLogins(List<Row<LoginEntry>> gone, String reason) {
     if (!gone.isEmpty()) {
       Set<String> users =
           gone.stream()
               .map(entry -> userOf(entry.value()))
               .collect(Collectors.toCollection(TreeSet::new));
-      LOGGER.warn(
-          "Logins ended: the Shiro configuration of this server has no account for the user"
-              + " users={} logins={}",
-          users,
-          gone.size());
+      LOGGER.warn("Logins ended: {} users={} logins={}", reason, users, gone.size());
       entries.removeAll(gone);
     }
   }

@@ -27,12 +27,16 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.words.Words;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One request to lock a user out, or to lift that, in all spellings. The row comes first: from then
  * on, the servers refuse the user's logins and code. Each step can be repeated. Blocks.
  */
 final class LockOut {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LockOut.class);
 
   private static final String PROGRAMS =
       "The servers end the background programs that the user's own processes have started on their"
@@ -73,6 +77,8 @@ final class LockOut {
     }
     LockOutEntry former = metadata.latest().value(Schema.LOCK_OUTS, id).orElse(new LockOutEntry());
     commit(Schema.LOCK_OUTS.put(id, former));
+    LOG.info(
+        "User locked out user={} by={}", Words.printable(user), Words.printable(administrator));
     Set<String> names = spellings(metadata.latest().versions(Schema.CREDENTIALS).keySet());
     Set<String> loggedIn = spellings(cluster.loginUsers());
     int logins = loggedIn.stream().mapToInt(cluster::endLogins).sum();
@@ -179,6 +185,7 @@ final class LockOut {
     // A login can have overtaken the lock-out, or the request can have been interrupted.
     spellings(cluster.loginUsers()).forEach(cluster::endLogins);
     commit(Schema.LOCK_OUTS.remove(id));
+    LOG.info("Lock-out lifted user={}", Words.printable(user));
     return true;
   }
 

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
@@ -25,6 +26,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.browsers.IdleNotices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
+import org.apache.zeppelin.clustering.zeppelin.cron.StoppedSchedules;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LockedOutPrograms;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
@@ -41,6 +43,7 @@ import org.apache.zeppelin.clustering.zeppelin.search.SearchPages;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.clustering.zeppelin.warm.Warming;
 import org.apache.zeppelin.socket.NotebookServer;
+import org.apache.zeppelin.socket.NotebookSocket;
 
 /**
  * The parts that need Zeppelin's notebook and interpreter settings. The constructor builds them in
@@ -135,8 +138,17 @@ final class ClusterMember implements MemberNotes.Later {
     tree = make.tree(notes, access);
     imports = make.imports(notes, tree, access, search, cron);
     renamedUsers = make.renamedUsers(notes, cron, history, access);
+    StoppedSchedules stoppedSchedules = make.stoppedSchedules(notes);
+    Consumer<NotebookSocket> notices = idleNotices::opened;
     messages =
-        make.messages(interpreters, pages, notes.open, contexts, warming, idleNotices, lists);
+        make.messages(
+            interpreters,
+            pages,
+            notes.open,
+            contexts,
+            warming,
+            notices.andThen(stoppedSchedules::opened),
+            lists);
     paragraphRuns =
         new ParagraphRuns(
             interpreters.paragraph,
@@ -169,6 +181,7 @@ final class ClusterMember implements MemberNotes.Later {
         make.lockedOutWork(noteRuns, interpreters), LockedOutWork::start, LockedOutWork::close);
     parts.add(make.lockedOutPrograms(), LockedOutPrograms::start, LockedOutPrograms::close);
     parts.add(cron, ScheduledNotes::start, ScheduledNotes::close);
+    parts.add(stoppedSchedules, StoppedSchedules::start, StoppedSchedules::close);
     parts.add(jobs, JobPages::close);
     parts.add(search, SearchPages::start, SearchPages::close);
     parts.add(notes.saver, NoteSaver::start, NoteSaver::close);

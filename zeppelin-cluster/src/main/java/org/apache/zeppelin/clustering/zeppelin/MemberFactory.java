@@ -21,11 +21,11 @@ import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.web.SessionEntries;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
-import org.apache.zeppelin.clustering.zeppelin.browsers.IdleNotices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageGate;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
+import org.apache.zeppelin.clustering.zeppelin.cron.StoppedSchedules;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LockedOutPrograms;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
@@ -50,6 +50,7 @@ import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
+import org.apache.zeppelin.socket.NotebookSocket;
 
 /** Calls the constructors of the parts of a {@link ClusterMember}, each with the earlier parts. */
 @TouchesZeppelin("put the module together from what Zeppelin has made")
@@ -202,6 +203,18 @@ final class MemberFactory {
         services, zeppelin, known, storage, openNotes, gateways.jobs, noteRuns);
   }
 
+  StoppedSchedules stoppedSchedules(MemberNotes notes) {
+    return new StoppedSchedules(
+        services.servers().reconciler(),
+        gateways.jobs,
+        noteId ->
+            notes.open.owners().owns(noteId) && !notes.pages.browsers.unwatched(noteId)
+                ? notes.local.inMemory(noteId)
+                : Optional.empty(),
+        runRights(),
+        notes.pages.subscriptions);
+  }
+
   JobPages jobs(MemberNotes notes) {
     return new JobPages(
         services,
@@ -304,7 +317,7 @@ final class MemberFactory {
       OpenNotes openNotes,
       RequestContexts contexts,
       Warming warming,
-      IdleNotices idleNotices,
+      Consumer<NotebookSocket> showNotices,
       NoteLists lists) {
     return new MessageRouter(
         settings.zeppelin(),
@@ -319,7 +332,7 @@ final class MemberFactory {
         socket -> {
           interpreters.live().opened(socket);
           warming.opened(socket);
-          idleNotices.opened(socket);
+          showNotices.accept(socket);
         },
         names -> lists.lateList(gateways.access.permissions().service(), names),
         services.servers().operations());

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.when;
 
+import java.io.StringWriter;
 import java.security.Principal;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.log4j.Logger;
+import org.apache.log4j.SimpleLayout;
+import org.apache.log4j.WriterAppender;
 import org.apache.shiro.subject.SimplePrincipalCollection;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
@@ -302,5 +306,24 @@ public class ApiTokensTest {
     assertEquals(0, stored());
     sweep(early);
     assertEquals(List.of(), log.state().list(Keys.LOCK_PREFIX));
+  }
+
+  @Test
+  public void theLogNamesALockOutAndNoMissingAccount() {
+    logIn("admin");
+    Created token = create("ann");
+    accounts.put("ann", Account.LOCKED_OUT);
+    StringWriter lines = new StringWriter();
+    WriterAppender appender = new WriterAppender(new SimpleLayout(), lines);
+    Logger logger = Logger.getLogger(UserLogins.class.getPackageName());
+    logger.addAppender(appender);
+    try {
+      assertFalse(works(token));
+    } finally {
+      logger.removeAppender(appender);
+    }
+    assertTrue(lines.toString(), lines.toString().contains("is locked out users=[ann]"));
+    assertFalse(lines.toString(), lines.toString().contains("account"));
+    assertEquals(0, stored());
   }
 }

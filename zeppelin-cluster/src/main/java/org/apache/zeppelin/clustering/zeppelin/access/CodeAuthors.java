@@ -16,6 +16,7 @@ import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.Code;
 import org.apache.zeppelin.clustering.jobs.Unconfirmed;
@@ -225,6 +226,20 @@ public final class CodeAuthors {
    */
   public static Optional<String> refusal(
       Paragraph paragraph, Code code, String user, boolean wholeNote, Predicate<String> named) {
+    return unconfirmed(paragraph, code, user, wholeNote, named)
+        .map(
+            change ->
+                "The code was not run, because "
+                    + change
+                    + ". Check the note. Then "
+                    + Words.printable(user)
+                    + " must confirm the change with \"Run all\" in its page, or by setting its"
+                    + " schedule again. An owner or a named writer can also do that");
+  }
+
+  /** Returns the cause of a {@link #refusal} as a clause, such as "eve has changed paragraph 2". */
+  public static Optional<String> unconfirmed(
+      Paragraph paragraph, Code code, String user, boolean wholeNote, Predicate<String> named) {
     Note note = paragraph.getNote();
     Unconfirmed marks = present(note);
     if (marks.isEmpty() || new AuthenticationInfo(user).isAnonymous()) {
@@ -241,36 +256,32 @@ public final class CodeAuthors {
     if (!wholeNote && note.getParagraph(paragraph.getId()) == null) {
       ofNote.add(CodeParts.ORDER);
     }
-    return change(marks, paragraph.getId(), own, user, named)
-        .or(() -> change(marks, NOTE, ofNote, user, named))
-        .map(
-            change ->
-                Words.printable(
-                    "The code was not run as "
-                        + user
-                        + ", because "
-                        + change
-                        + ". Check the note. Then "
-                        + user
-                        + " must confirm the change with \"Run all\" in its page, or by setting its"
-                        + " schedule again. An owner or a named writer can also do that"));
+    return change(marks, paragraph.getId(), own, user, named, part -> describe(paragraph, part))
+        .or(() -> change(marks, NOTE, ofNote, user, named, CodeAuthors::describe))
+        .map(Words::printable);
   }
 
   private static Optional<String> change(
-      Unconfirmed marks, String id, List<String> parts, String user, Predicate<String> named) {
+      Unconfirmed marks,
+      String id,
+      List<String> parts,
+      String user,
+      Predicate<String> named,
+      UnaryOperator<String> words) {
     for (String part : parts) {
       Optional<String> author = marks.stranger(id, part, user, named);
       if (author.isPresent()) {
-        return Optional.of(author.get() + " has changed " + describe(id, part));
+        return Optional.of(author.get() + " has changed " + words.apply(part));
       }
     }
     return Optional.empty();
   }
 
-  private static String describe(String paragraphId, String part) {
-    if (!paragraphId.equals(NOTE)) {
-      return (part.startsWith(CodeParts.VALUE) ? "a form of " : "") + paragraphId;
-    }
+  private static String describe(Paragraph paragraph, String part) {
+    return (part.startsWith(CodeParts.VALUE) ? "a form of " : "") + ParagraphName.of(paragraph);
+  }
+
+  private static String describe(String part) {
     if (part.equals(CodeParts.ORDER)) {
       return "the note by moving or removing a paragraph";
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.web.JsonDepth;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import org.apache.zeppelin.ticket.TicketContainer;
 
 /** Reads, changes and creates the JSON messages between browsers and Zeppelin. */
@@ -100,6 +101,24 @@ public final class BrowserMessage {
   /** Creates a message that sends the browser to the login page. */
   public static String sessionOver(String sentence) {
     return showing("SESSION_LOGOUT", "info", sentence);
+  }
+
+  /** Like {@link #sessionOver}. The page script then gives this reason for each refusal. */
+  public static String lockedOut() {
+    JsonObject data = new JsonObject();
+    data.addProperty("info", "You are locked out. An administrator can lift the lock-out.");
+    data.addProperty("lockedOut", true);
+    return message("SESSION_LOGOUT", data).toString();
+  }
+
+  /** Creates a notice about a note's schedule for the page script. An empty one removes it. */
+  public static String ofSchedule(String noteId, String sentence) {
+    JsonObject data = new JsonObject();
+    data.addProperty("noteId", noteId);
+    data.addProperty("notice", sentence);
+    JsonObject message = message("CLUSTER_SCHEDULE", data);
+    message.addProperty("msgId", PageLinks.FOR_SCRIPT);
+    return message.toString();
   }
 
   /** Creates a message that shows a short notice. */

@@ -146,7 +146,7 @@ public final class Subscriptions {
   }
 
   /** Like {@link #tell(String, Function)}, for one connection if it views one of the notes. */
-  void tell(
+  public void tell(
       NotebookSocket socket, Set<String> noteIds, Function<Set<String>, Optional<String>> text) {
     connections()
         .filter(c -> noteIds.stream().anyMatch(id -> NoteConnections.of(c, id).contains(socket)))

@@ -122,7 +122,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
             principal ->
                 cookies.isLockedOut(principal)
                         || LockOuts.has(services.metadata().local(), principal.getName())
-                    ? Account.ABSENT
+                    ? Account.LOCKED_OUT
                     : accounts.apply(principal),
             elapsed,
             System::currentTimeMillis,
@@ -134,7 +134,12 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
             user -> roles.apply(logins.spelled(user)), naming, operations, maxAgeNanos, elapsed);
     this.sweeping = DaemonThreads.scheduler("cluster-logins");
     this.metadata = services.metadata();
-    this.sockets = new LoginSockets(left, sweeping);
+    this.sockets = new LoginSockets(left, this::isLockedOut, sweeping);
+  }
+
+  private boolean isLockedOut(String user) {
+    return LockOuts.has(metadata.local(), user)
+        || (keepsLockOuts() && LockedOutUsers.has(metadata.local(), user));
   }
 
   /** Starts to follow logins on other servers. Call it when this server has joined the cluster. */
@@ -223,7 +228,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
   public void heard(NotebookServer server, NotebookSocket socket) {
     Checked present = checked.get();
     if (present != null && present.key != null && socket != null) {
-      sockets.heard(server, socket, present.key);
+      sockets.heard(server, socket, present.key, present.entry.getPrincipal());
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.RowChange;
@@ -37,16 +38,22 @@ final class LoginSockets implements MetadataListener {
    */
   private static final long TELL_MILLIS = 3_000;
 
+  private static final String ENDED =
+      BrowserMessage.sessionOver("Your login has ended. Log in again.");
+
   private final Consumer<NotebookSocket> left;
+  private final Predicate<String> lockedOut;
   private final ScheduledExecutorService executor;
   private final Map<NotebookSocket, Login> logins =
       Collections.synchronizedMap(new WeakHashMap<>());
 
   private static final class Login {
     private final String key;
+    private final String user;
     private final NotebookServer server;
 
-    private Login(String key, NotebookServer server) {
+    private Login(String key, String user, NotebookServer server) {
+      this.user = user;
       this.key = key;
       this.server = server;
     }
@@ -54,8 +61,13 @@ final class LoginSockets implements MetadataListener {
 
   /**
    * @param left removes the data that other servers keep for the connection
+   * @param lockedOut whether a user is locked out; must not block
    */
-  LoginSockets(Consumer<NotebookSocket> left, ScheduledExecutorService executor) {
+  LoginSockets(
+      Consumer<NotebookSocket> left,
+      Predicate<String> lockedOut,
+      ScheduledExecutorService executor) {
+    this.lockedOut = lockedOut;
     this.left = left;
     this.executor = executor;
   }
@@ -65,10 +77,10 @@ final class LoginSockets implements MetadataListener {
    *
    * @param key of the login's entry
    */
-  void heard(NotebookServer server, NotebookSocket socket, String key) {
+  void heard(NotebookServer server, NotebookSocket socket, String key, String user) {
     Login known = logins.get(socket);
     if (known == null || !known.key.equals(key)) {
-      logins.put(socket, new Login(key, server));
+      logins.put(socket, new Login(key, user, server));
     }
   }
 
@@ -84,7 +96,11 @@ final class LoginSockets implements MetadataListener {
       for (NotebookSocket socket : of(key.get())) {
         Login login = logins.get(socket);
         executor.execute(() -> detach(socket, login));
-        executor.schedule(() -> tell(socket, login), TELL_MILLIS, TimeUnit.MILLISECONDS);
+        if (login != null && lockedOut.test(login.user)) {
+          executor.execute(() -> tell(socket, login, BrowserMessage.lockedOut()));
+        } else {
+          executor.schedule(() -> tell(socket, login, ENDED), TELL_MILLIS, TimeUnit.MILLISECONDS);
+        }
       }
     }
   }
@@ -119,12 +135,12 @@ final class LoginSockets implements MetadataListener {
     }
   }
 
-  private void tell(NotebookSocket socket, Login login) {
+  private void tell(NotebookSocket socket, Login login, String message) {
     if (!logins.remove(socket, login)) {
       return;
     }
     try {
-      socket.send(BrowserMessage.sessionOver("Your login has ended. Log in again."));
+      socket.send(message);
     } catch (IOException | RuntimeException e) {
       LOGGER.debug("Connection of an ended login already closed socket={}", socket, e);
     }

@@ -48,6 +48,11 @@ public final class RunRights {
             && rights.isNamed(noteId, NoteRights.names(withPresentRoles(user.getUser()))));
   }
 
+  /** See {@link NoteRights#isNamed}. */
+  public boolean isNamed(String noteId, Set<String> names) {
+    return rights.isNamed(noteId, names);
+  }
+
   /** True if Zeppelin lets the user change no shared paragraph of this personalised note. */
   boolean changesOnlyOwnCopies(String noteId, AuthenticationInfo user) {
     return zeppelin.reservesSharedParagraphsForOwners()

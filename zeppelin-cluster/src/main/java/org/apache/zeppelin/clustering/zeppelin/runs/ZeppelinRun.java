@@ -36,6 +36,7 @@ import org.apache.zeppelin.clustering.runs.RunDriver;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.Step;
 import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
+import org.apache.zeppelin.clustering.zeppelin.access.ParagraphName;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
@@ -210,7 +211,7 @@ public final class ZeppelinRun implements LocalRun {
         throw new IOException(
             RunLimits.NOTE_TIMEOUT
                 + " in "
-                + paragraph.getId()
+                + ParagraphName.of(paragraph)
                 + " must be a whole number of seconds, or 0 for no limit");
       }
     }

@@ -50,8 +50,10 @@ function outcome(run, latest) {
 
 const parameters = run => Object.entries(run.params || {}).map(([key, value]) => `${key}=${value}`).join(', ');
 
-const reason = run => [parameters(run), run.error, run.warning, run.parameterWarning]
-  .map(text => text && h('p', {class: 'reason', title: text}, text));
+/** The remedy is at the end of a sentence, so only the parameters are cut. */
+const reason = run => [
+  parameters(run) && h('p', {class: 'reason params', title: parameters(run)}, parameters(run)),
+  [run.error, run.warning, run.parameterWarning].map(text => text && h('p', {class: 'reason'}, text))];
 
 const unfinished = note => [...note.overdue ? [note.overdue] : note.running, note.waiting].filter(Boolean);
 

@@ -76,4 +76,14 @@ public class CodeAuthorsTest {
     edit("ann", this::removeGuard);
     assertEquals(Optional.empty(), refusal());
   }
+
+  @Test
+  public void aChangedParagraphHasItsNumberAndItsTitle() {
+    edit("bob", () -> work.setText("%sh rm -r /data"));
+    assertRefused("paragraph 2. ");
+    work.setTitle("Clean up");
+    assertRefused("paragraph 2 (\"Clean up\"). ");
+    work.setTitle("x".repeat(300));
+    assertRefused("paragraph 2 (\"" + "x".repeat(30) + "...\"). ");
+  }
 }

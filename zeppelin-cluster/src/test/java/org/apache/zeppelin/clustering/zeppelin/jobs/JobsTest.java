@@ -280,7 +280,7 @@ public class JobsTest {
     runAll();
 
     assertEquals(Map.of("file", "of-bob"), paragraph.settings.getParams());
-    assertTrue(refusalOfPForAnn().orElse("").contains("bob has changed a form of p"));
+    assertTrue(refusalOfPForAnn().orElse("").contains("bob has changed a form of paragraph 1"));
   }
 
   @Test

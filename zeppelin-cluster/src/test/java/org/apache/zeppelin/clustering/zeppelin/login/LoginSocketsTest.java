@@ -33,15 +33,15 @@ public class LoginSocketsTest {
   private final List<Runnable> later = new ArrayList<>();
   private final ScheduledExecutorService executor = Timers.into(later);
   private final List<NotebookSocket> left = new ArrayList<>();
-  private final LoginSockets sockets = new LoginSockets(left::add, executor);
+  private final LoginSockets sockets = new LoginSockets(left::add, "bob"::equals, executor);
 
   @Before
   public void zeppelin() {
     when(server.getConnectionManager()).thenReturn(connections);
     when(socket.getUser()).thenReturn("ann");
     doAnswer(call -> now.add(call.getArgument(0))).when(executor).execute(any());
-    sockets.heard(server, socket, "a");
-    sockets.heard(server, other, "b");
+    sockets.heard(server, socket, "a", "ann");
+    sockets.heard(server, other, "b", "bob");
   }
 
   private void end(String key) {
@@ -61,14 +61,14 @@ public class LoginSocketsTest {
     assertEquals(List.of(socket), left);
     verify(socket, never()).send(any());
     later.forEach(Runnable::run);
-    verify(socket).send(contains("SESSION_LOGOUT"));
+    verify(socket).send(contains("Your login has ended"));
     verify(other, never()).send(any());
   }
 
   @Test
   public void connectionWithANewLoginStaysAttached() throws Exception {
     end("login/a");
-    sockets.heard(server, socket, "d");
+    sockets.heard(server, socket, "d", "ann");
     now.forEach(Runnable::run);
     later.forEach(Runnable::run);
     verify(connections, never()).removeConnectionFromAllNote(socket);
@@ -82,5 +82,14 @@ public class LoginSocketsTest {
     sockets.closed(socket);
     later.forEach(Runnable::run);
     verify(socket, never()).send(any());
+  }
+
+  @Test
+  public void aLockOutIsNamedAtOnce() throws Exception {
+    end("login/b");
+    now.forEach(Runnable::run);
+    verify(connections).removeConnectionFromAllNote(other);
+    verify(other).send(contains("You are locked out"));
+    assertEquals(List.of(), later);
   }
 }

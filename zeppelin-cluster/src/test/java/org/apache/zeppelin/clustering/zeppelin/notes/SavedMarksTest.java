@@ -111,7 +111,7 @@ public class SavedMarksTest {
     end.run();
 
     assertEquals(BOBS, saved.getText());
-    assertTrue(refusal(saved).contains("bob has changed work"));
+    assertTrue(refusal(saved).contains("bob has changed paragraph 2"));
   }
 
   @Test
@@ -132,6 +132,6 @@ public class SavedMarksTest {
     Paragraph saved = saved();
 
     assertEquals(BOBS, saved.getText());
-    assertTrue(refusal(saved).contains("bob has changed work"));
+    assertTrue(refusal(saved).contains("bob has changed paragraph 2"));
   }
 }

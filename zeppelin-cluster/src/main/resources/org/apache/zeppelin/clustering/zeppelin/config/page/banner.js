@@ -41,6 +41,20 @@ export class Banner {
   }
 
   /**
+   * Like `tell`, but the sentence replaces the former one about its subject.
+   * @param {string} subject
+   * @param {string} sentence empty if there is nothing to say any more
+   */
+  state(subject, sentence) {
+    if (sentence) {
+      this.tell(sentence, undefined, undefined, subject);
+      this.cards.get(subject)?.setAttribute('data-subject', subject);
+    } else {
+      this.card(subject, '');
+    }
+  }
+
+  /**
    * Shows a sentence until the user closes it.
    * @param {string} sentence
    * @param {{id: string, text: string}} [unsaved] a text that the user can copy

@@ -30,6 +30,7 @@ import {applyPatch, digest, forEditors, makePatch, merge, sameLines, startOfPatc
  * @property {(noteId: string) => boolean} shows
  * @property {() => void} keepFocus the next messages must not move the cursor to another paragraph
  * @property {(sentence: string, unsaved?: {id: string, text: string}, closed?: () => void) => void} tell
+ * @property {(subject: string, sentence: string) => void} state see Banner
  *
  * @typedef {object} Request a message of the page, until nothing can lose it
  * @property {Message} message

@@ -109,6 +109,10 @@ export class Exchange {
     this.unannounced = false;
     /** Why the server cannot execute requests. */
     this.reason = '';
+    /** Why the login has ended, if by a lock-out. The server tells that once: an ended login proves no identity. */
+    this.lockOut = '';
+    /** The note about whose schedule the page shows a notice. */
+    this.noticed = '';
   }
 
   /** @returns {string | undefined} */
@@ -467,8 +471,17 @@ export class Exchange {
       this.patience *= 2;
       this.open();
     }
+    if (this.noticed && !this.page.shows(this.noticed)) {
+      this.showSchedule('');
+    }
     this.edits?.tick();
     this.proceed();
+  }
+
+  /** @param {string} sentence about the schedule of the open note; empty if all is well */
+  showSchedule(sentence) {
+    this.noticed = sentence && (this.noteId() ?? '');
+    this.page.state('schedule', sentence);
   }
 
   /** @param {Message} message */
@@ -491,6 +504,14 @@ export class Exchange {
       this.open();
     } else if (op === 'CLUSTER_PERMISSIONS') {
       this.edits?.redrawLater();
+    } else if (op === 'CLUSTER_SCHEDULE') {
+      if (data.noteId === this.noteId() && this.page.shows(data.noteId)) {
+        this.showSchedule(data.notice);
+      }
+    } else if (op === 'SESSION_LOGOUT' && data?.lockedOut) {
+      this.lockOut = data.info.replace(/\.$/, '');
+      this.page.state('login', data.info);
+      this.page.show(message);
     } else if (op === 'NOTICE' && data.lasting) {
       this.page.tell(data.notice);
     } else if (op === 'ERROR_INFO' || op === 'AUTH_INFO') {
@@ -529,6 +550,8 @@ export class Exchange {
       if (this.former && this.addUnsent()) {
         return;
       }
+      /* The owner repeats the notice after each opening, if it still holds. */
+      this.showSchedule('');
       fillIn(note, this.known);
       this.known = new Map();
       this.unannounced = false;
@@ -684,6 +707,7 @@ export class Exchange {
    * @param {boolean} explained whether Zeppelin shows the reason
    */
   abandon(requests, reason, explained = false) {
+    const cause = this.lockOut || reason;
     for (const request of requests) {
       const {edit, message, since} = request;
       refuseBehind(request, this.requests);
@@ -693,9 +717,9 @@ export class Exchange {
         this.edits?.givenUp.set(edit.id, edit.after);
       }
       if (text) {
-        this.page.tell(`This text was not saved. ${reason}.`, {id: edit?.id ?? text, text});
+        this.page.tell(`This text was not saved. ${cause}.`, {id: edit?.id ?? text, text});
       } else if (!explained) {
-        this.page.tell(`Zeppelin has not executed ${this.describe(request)}. ${reason}.`);
+        this.page.tell(`Zeppelin has not executed ${this.describe(request)}. ${cause}.`);
       }
       this.edits?.takeBack(message);
     }
@@ -705,6 +729,7 @@ export class Exchange {
   leaveNote(reason) {
     this.edits?.addDrafts();
     this.abandon(this.requests.filter(({kind}) => kind === 'change'), reason);
+    this.showSchedule('');
     this.view = undefined;
     this.edits = undefined;
     this.former = undefined;
@@ -714,6 +739,7 @@ export class Exchange {
   /** Nothing is sent in the name of the former login after this. */
   logOut() {
     this.leaveNote('Your login has ended');
+    this.lockOut = '';
     this.requests.length = 0;
     this.login = undefined;
     this.round = 0;

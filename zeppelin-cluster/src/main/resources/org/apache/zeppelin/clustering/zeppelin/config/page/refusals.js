@@ -11,23 +11,51 @@ function reasonOfRefusal(request) {
 }
 
 /**
+ * @param {XMLHttpRequest} requests the prototype of the page's requests
+ * @param {RegExp} path
+ * @param {(request: XMLHttpRequest) => void} ended called for each PUT and POST to this path
+ */
+function afterWrites(requests, path, ended) {
+  requests.open = new Proxy(requests.open, {
+    apply(target, request, parameters) {
+      const [method, url] = parameters;
+      if (/^(PUT|POST)$/i.test(method) && path.test(url)) {
+        request.addEventListener('loadend', () => ended(request), {once: true});
+      }
+      return Reflect.apply(target, request, parameters);
+    },
+  });
+}
+
+/**
  * The new interface would show the typed values of a refused interpreter setting as saved.
  * @param {XMLHttpRequest} requests the prototype of the page's requests
  * @param {(sentence: string) => void} tell
  */
 export function tellRefusedSettings(requests, tell) {
-  requests.open = new Proxy(requests.open, {
-    apply(target, request, parameters) {
-      const [method, url] = parameters;
-      if (/^(PUT|POST)$/i.test(method) && /api\/interpreter\/setting(\/[^/]+)?$/.test(url)) {
-        request.addEventListener('loadend', () => {
-          if (request.status !== 200) {
-            tell(`Saving the interpreter setting has failed. Reload the page to see its values. Cause: ${reasonOfRefusal(request)}`);
-          }
-        }, {once: true});
-      }
-      return Reflect.apply(target, request, parameters);
-    },
+  afterWrites(requests, /api\/interpreter\/setting(\/[^/]+)?$/, (request) => {
+    if (request.status !== 200) {
+      tell(`Saving the interpreter setting has failed. Reload the page to see its values. Cause: ${reasonOfRefusal(request)}`);
+    }
+  });
+}
+
+/** The elements in which the new and the classic interface report each failed login as a wrong password. */
+export const WRONG_PASSWORD = '.ant-message-notice:has(.ant-message-warning), #loginModal .alert-danger';
+
+/**
+ * Names the causes other than a wrong password. The server reports a lock-out only after the right password.
+ * @param {XMLHttpRequest} requests the prototype of the page's requests
+ * @param {(sentence: string) => void} tell called after each login; the sentence is empty if Zeppelin's is true
+ */
+export function tellRefusedLogins(requests, tell) {
+  afterWrites(requests, /api\/login$/, (request) => {
+    const {status, response} = request;
+    if (status === 403 && String(response).includes(' is locked out')) {
+      tell('You are locked out. An administrator can lift the lock-out.');
+    } else {
+      tell([200, 401, 403].includes(status) ? '' : `The login has failed. Try again later. Cause: ${reasonOfRefusal(request)}`);
+    }
   });
 }
 

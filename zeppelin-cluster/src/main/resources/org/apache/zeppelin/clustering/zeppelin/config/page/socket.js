@@ -9,7 +9,7 @@ import {Editors, keepingTextBoxes, keepingTitle} from './editors.js';
 import {Exchange} from './exchange.js';
 import {Link} from './link.js';
 import {Past} from './past.js';
-import {guardCalls, tellRefusedSettings} from './refusals.js';
+import {WRONG_PASSWORD, guardCalls, tellRefusedLogins, tellRefusedSettings} from './refusals.js';
 import {encodeHalves} from './text.js';
 
 const TICK_MILLIS = 250;
@@ -22,7 +22,7 @@ const NativeSocket = WebSocket;
 const listen = EventTarget.prototype.addEventListener;
 
 const banner = new Banner();
-const past = new Past(() => location.hash, (sentence) => sentence ? banner.tell(sentence, undefined, undefined, 'past') : banner.card('past', ''));
+const past = new Past(() => location.hash, (sentence) => banner.state('past', sentence));
 const editors = new Editors(() => past.isOpen());
 
 /** @type {LastingSocket | undefined} */
@@ -110,6 +110,7 @@ class LastingSocket extends EventTarget {
         shows: (noteId) => location.hash.includes(noteId),
         keepFocus: () => editors.keepFocus(),
         tell: (sentence, unsaved, closed) => banner.tell(sentence, unsaved, closed),
+        state: (subject, sentence) => banner.state(subject, sentence),
       },
       (message, perishable) => this.link.wire?.send(JSON.stringify({...message, ...perishable && {clusterBeats: this.link.beats}})),
       Date.now);
@@ -308,6 +309,9 @@ window.WebSocket = new Proxy(NativeSocket, {
   },
 });
 tellRefusedSettings(XMLHttpRequest.prototype, (sentence) => banner.tell(sentence));
+tellRefusedLogins(XMLHttpRequest.prototype, (sentence) => banner.state('login', sentence));
+document.head.appendChild(document.createElement('style')).textContent =
+  `body:has(#cluster-banner [data-subject=login]) :is(${WRONG_PASSWORD}) {display: none}`;
 guardCalls(window, (method, path) => past.admitsCall(method, path));
 /* Zeppelin's patches can begin or end inside a surrogate pair. It would then fail, and send nothing. */
 window.encodeURI = new Proxy(encodeURI, {
