@@ -18,13 +18,17 @@ public final class ParagraphName {
   /** Returns for example {@code paragraph 2 ("Sales")}. */
   public static String of(Paragraph paragraph) {
     Note note = paragraph.getNote();
-    Object[] all = note.getParagraphs().toArray();
-    for (int i = 0; i < all.length; i++) {
-      if (all[i] instanceof Paragraph && ((Paragraph) all[i]).getId().equals(paragraph.getId())) {
-        return "paragraph " + (i + 1) + title(paragraph);
+    try {
+      for (int i = 0; i < note.getParagraphCount(); i++) {
+        if (note.getParagraph(i).getId().equals(paragraph.getId())) {
+          return "paragraph " + (i + 1) + title(paragraph);
+        }
       }
+      return "a removed paragraph" + title(paragraph);
+    } catch (IndexOutOfBoundsException e) {
+      // Another thread has removed a paragraph.
+      return of(paragraph);
     }
-    return "a removed paragraph" + title(paragraph);
   }
 
   private static String title(Paragraph paragraph) {
