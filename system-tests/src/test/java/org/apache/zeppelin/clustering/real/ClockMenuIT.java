@@ -152,7 +152,7 @@ public class ClockMenuIT {
       ann.call(1, "DELETE", "/cluster/lockouts/eve", null);
     }
     browser.run(LOG_IN, "eve", "winter");
-    awaitOnly("Welcome", LOCKED_OUT);
+    awaitOnly("Login Success", LOCKED_OUT);
     assertHas(ann.log(1), "User locked out user=eve");
     for (int server : List.of(1, 2, 3)) {
       assertFalse(ann.log(server).contains("has no account"));
