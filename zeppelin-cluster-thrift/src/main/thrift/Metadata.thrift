@@ -436,6 +436,12 @@ struct NewSiteEntry {}
 /** The cluster has had logins, and no administrator has given them up. */
 struct HadLoginsEntry {}
 
+/** The members that the leader has last recorded. */
+struct MembersEntry {
+  /** Their ids, sorted. */
+  1: required list<string> servers
+}
+
 /** History that was deleted for lack of disk space. */
 struct HistoryCutEntry {
   /** For people, such as "the automatic versions of 2 notes". */
@@ -500,7 +506,8 @@ union EntryValue {
   60: PurgeEntry purge,
   61: HistoryCutEntry historyCut,
   70: NewSiteEntry newSite,
-  80: HadLoginsEntry hadLogins
+  71: MembersEntry members,
+  72: HadLoginsEntry hadLogins
 }
 
 /** A value with its place in history. */

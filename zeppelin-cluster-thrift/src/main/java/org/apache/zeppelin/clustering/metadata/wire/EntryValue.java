@@ -48,7 +48,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
   private static final org.apache.thrift.protocol.TField PURGE_FIELD_DESC = new org.apache.thrift.protocol.TField("purge", org.apache.thrift.protocol.TType.STRUCT, (short)60);
   private static final org.apache.thrift.protocol.TField HISTORY_CUT_FIELD_DESC = new org.apache.thrift.protocol.TField("historyCut", org.apache.thrift.protocol.TType.STRUCT, (short)61);
   private static final org.apache.thrift.protocol.TField NEW_SITE_FIELD_DESC = new org.apache.thrift.protocol.TField("newSite", org.apache.thrift.protocol.TType.STRUCT, (short)70);
-  private static final org.apache.thrift.protocol.TField HAD_LOGINS_FIELD_DESC = new org.apache.thrift.protocol.TField("hadLogins", org.apache.thrift.protocol.TType.STRUCT, (short)80);
+  private static final org.apache.thrift.protocol.TField MEMBERS_FIELD_DESC = new org.apache.thrift.protocol.TField("members", org.apache.thrift.protocol.TType.STRUCT, (short)71);
+  private static final org.apache.thrift.protocol.TField HAD_LOGINS_FIELD_DESC = new org.apache.thrift.protocol.TField("hadLogins", org.apache.thrift.protocol.TType.STRUCT, (short)72);
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -88,7 +89,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     PURGE((short)60, "purge"),
     HISTORY_CUT((short)61, "historyCut"),
     NEW_SITE((short)70, "newSite"),
-    HAD_LOGINS((short)80, "hadLogins");
+    MEMBERS((short)71, "members"),
+    HAD_LOGINS((short)72, "hadLogins");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -176,7 +178,9 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           return HISTORY_CUT;
         case 70: // NEW_SITE
           return NEW_SITE;
-        case 80: // HAD_LOGINS
+        case 71: // MEMBERS
+          return MEMBERS;
+        case 72: // HAD_LOGINS
           return HAD_LOGINS;
         default:
           return null;
@@ -295,6 +299,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, HistoryCutEntry.class)));
     tmpMap.put(_Fields.NEW_SITE, new org.apache.thrift.meta_data.FieldMetaData("newSite", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, NewSiteEntry.class)));
+    tmpMap.put(_Fields.MEMBERS, new org.apache.thrift.meta_data.FieldMetaData("members", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, MembersEntry.class)));
     tmpMap.put(_Fields.HAD_LOGINS, new org.apache.thrift.meta_data.FieldMetaData("hadLogins", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, HadLoginsEntry.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
@@ -533,6 +539,12 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     return x;
   }
 
+  public static EntryValue members(MembersEntry value) {
+    EntryValue x = new EntryValue();
+    x.setMembers(value);
+    return x;
+  }
+
   public static EntryValue hadLogins(HadLoginsEntry value) {
     EntryValue x = new EntryValue();
     x.setHadLogins(value);
@@ -723,6 +735,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type NewSiteEntry for field 'newSite', but got " + value.getClass().getSimpleName());
+      case MEMBERS:
+        if (value instanceof MembersEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type MembersEntry for field 'members', but got " + value.getClass().getSimpleName());
       case HAD_LOGINS:
         if (value instanceof HadLoginsEntry) {
           break;
@@ -1098,6 +1115,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case MEMBERS:
+          if (field.type == MEMBERS_FIELD_DESC.type) {
+            MembersEntry members;
+            members = new MembersEntry();
+            members.read(iprot);
+            return members;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         case HAD_LOGINS:
           if (field.type == HAD_LOGINS_FIELD_DESC.type) {
             HadLoginsEntry hadLogins;
@@ -1263,6 +1290,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
       case NEW_SITE:
         NewSiteEntry newSite = (NewSiteEntry)value_;
         newSite.write(oprot);
+        return;
+      case MEMBERS:
+        MembersEntry members = (MembersEntry)value_;
+        members.write(oprot);
         return;
       case HAD_LOGINS:
         HadLoginsEntry hadLogins = (HadLoginsEntry)value_;
@@ -1458,6 +1489,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           newSite = new NewSiteEntry();
           newSite.read(iprot);
           return newSite;
+        case MEMBERS:
+          MembersEntry members;
+          members = new MembersEntry();
+          members.read(iprot);
+          return members;
         case HAD_LOGINS:
           HadLoginsEntry hadLogins;
           hadLogins = new HadLoginsEntry();
@@ -1618,6 +1654,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         NewSiteEntry newSite = (NewSiteEntry)value_;
         newSite.write(oprot);
         return;
+      case MEMBERS:
+        MembersEntry members = (MembersEntry)value_;
+        members.write(oprot);
+        return;
       case HAD_LOGINS:
         HadLoginsEntry hadLogins = (HadLoginsEntry)value_;
         hadLogins.write(oprot);
@@ -1702,6 +1742,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         return HISTORY_CUT_FIELD_DESC;
       case NEW_SITE:
         return NEW_SITE_FIELD_DESC;
+      case MEMBERS:
+        return MEMBERS_FIELD_DESC;
       case HAD_LOGINS:
         return HAD_LOGINS_FIELD_DESC;
       default:
@@ -2194,6 +2236,19 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     value_ = java.util.Objects.requireNonNull(value,"_Fields.NEW_SITE");
   }
 
+  public MembersEntry getMembers() {
+    if (getSetField() == _Fields.MEMBERS) {
+      return (MembersEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'members' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setMembers(MembersEntry value) {
+    setField_ = _Fields.MEMBERS;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.MEMBERS");
+  }
+
   public HadLoginsEntry getHadLogins() {
     if (getSetField() == _Fields.HAD_LOGINS) {
       return (HadLoginsEntry)getFieldValue();
@@ -2384,6 +2439,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
 
   public boolean isSetNewSite() {
     return setField_ == _Fields.NEW_SITE;
+  }
+
+
+  public boolean isSetMembers() {
+    return setField_ == _Fields.MEMBERS;
   }
 
 
