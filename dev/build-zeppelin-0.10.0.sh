@@ -71,7 +71,7 @@ main() {
     [[ -f $home/lib/$jar ]] || fail "there is no lib/$jar in dev/home/target/zeppelin to replace"
     cp -- "$target/source/$module/target/$jar" "$home/lib/$jar"
   done
-  cp -- "$root/zeppelin-cluster/target/zeppelin-cluster-$version.jar" "$home/lib/"
+  cp -- "$root/zeppelin-cluster/target/zeppelin-cluster"{"-$version.jar",.process} "$home/lib/"
   printf '%s\n' "$home"
 }
 

@@ -481,6 +481,14 @@ is_built_in() {
     compgen -G "$zeppelin/lib/zeppelin-cluster-[0-9]*.jar" >/dev/null
 }
 
+# Copies a jar of the module into a folder, with the small jar for processes if that is beside it.
+copy_module() {
+  local small
+  small=$(dirname -- "$1")/zeppelin-cluster.process
+  cp -- "$1" "$2/zeppelin-cluster.jar"
+  [[ ! -f $small ]] || cp -- "$small" "$2/"
+}
+
 start_server() {
   if $machines; then
     start_on_machine "$1"
@@ -679,10 +687,10 @@ up() {
       fail "the build did not create zeppelin-cluster/target/zeppelin-cluster-VERSION.jar"
     # A copy, because a build would replace the jar that the running servers use.
     rm -rf -- "$dir"/module/*
-    cp -- "$module" "$dir/module/zeppelin-cluster.jar"
+    copy_module "$module" "$dir/module"
     for jar in ${modules[@]+"${modules[@]}"}; do
       mkdir -- "$dir/module/${jar%%:*}"
-      cp -- "${jar#*:}" "$dir/module/${jar%%:*}/zeppelin-cluster.jar"
+      copy_module "${jar#*:}" "$dir/module/${jar%%:*}"
     done
   fi
   if $machines; then

@@ -287,7 +287,7 @@
             <configuration>
               <target>
                 <mkdir dir="${project.build.directory}/java8"/>
-                <!-- Deletes the classes after a change or a failure: javac checks only its six files. -->
+                <!-- Deletes the classes after a change or a failure: javac checks only its one file. -->
                 <dependset>
                   <srcfileset dir="${project.build.sourceDirectory}"/>
                   <srcfilelist dir="${project.basedir}" files="pom.xml ../pom.xml"/>
@@ -295,7 +295,7 @@
                   <targetfilelist dir="${project.build.directory}" files="java8-${zeppelin.version}.done"/>
                 </dependset>
                 <javac srcdir="${project.build.sourceDirectory}" destdir="${project.build.directory}/java8" release="8" debug="true" encoding="UTF-8" classpathref="maven.compile.classpath" includeantruntime="false">
-                  <filename regex="(BackgroundWork|DeadPython|LaunchReport|ReceivedParagraphs|ReconnectedProcess|ResentOutput)\.java"/>
+                  <include name="**/ProcessChannel.java"/>
                   <compilerarg line="-proc:none -Xprefer:source -Xlint:-options"/>
                 </javac>
                 <touch file="${project.build.directory}/java8-${zeppelin.version}.done"/>
@@ -304,6 +304,19 @@
                     <different targetdir="${project.build.outputDirectory}"/>
                   </fileset>
                 </copy>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Servers and scripts look for the small jar beside the module. -->
+            <id>jar-beside-module</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="${project.build.directory}/process/${project.build.finalName}-process.jar" tofile="${project.build.directory}/zeppelin-cluster.process" overwrite="true"/>
               </target>
             </configuration>
           </execution>

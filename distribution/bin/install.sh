@@ -540,7 +540,7 @@ install_module() {
     chmod 644 "$process_jar$new"
     put "$process_jar"
   else
-    # The module has the same classes.
+    # Up to release 0.6.0, processes can load the module in its place.
     put_link "$name" "$process_jar"
   fi
   put "$ours"

@@ -75,7 +75,9 @@ struct ProcessDetails {
   /** Why the drain of its manager waits for it. */
   40: optional string awaitedWork,
   /** Id of the member on whose machine it runs, if that is not the manager's. It may be offline. */
-  33: optional string machine
+  33: optional string machine,
+  /** True if the small jar is not on its class path. */
+  34: optional bool lacksJar
 }
 
 /** An interpreter process with its children, as the server of its machine measures it. */

@@ -49,6 +49,7 @@ java=java
 class_path="$interpreter_dir/*"
 [[ -z $local_repo || ! -d $local_repo ]] || class_path+=":$local_repo/*"
 class_path+=":$home/interpreter/*"
+[[ -z ${ZEPPELIN_INTP_CLASSPATH:-} ]] || class_path+=":$ZEPPELIN_INTP_CLASSPATH"
 [[ -z ${ZEPPELIN_INTP_CLASSPATH_OVERRIDES:-} ]] ||
   class_path=$ZEPPELIN_INTP_CLASSPATH_OVERRIDES:$class_path
 

@@ -118,7 +118,8 @@ public class ConsoleUseCases {
     ann.post(1, PROCESS + "/stop", null);
     String events = ann.awaitBody(1, "/cluster/events", "ann has stopped");
 
-    assertTrue(log, log.contains("Unloading application") && !log.contains("ERROR"));
+    assertTrue(
+        log, log.contains("Reconnect to this interpreter process") && !log.contains("ERROR"));
     assertFalse(events, events.contains("was lost. Administrator"));
   }
 

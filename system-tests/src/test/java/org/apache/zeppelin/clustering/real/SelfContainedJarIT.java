@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertTrue;
 
@@ -60,7 +59,7 @@ public class SelfContainedJarIT {
     assertEquals(Set.of(), foreign);
   }
 
-  /** Needs the archive. It must have each Helium application, with all classes that this names. */
+  /** Needs the archive. It must have the channel, with all classes that this names. */
   @Test
   public void theJarForProcessesIsSmallCompleteAndForJava8() throws Exception {
     Path dev = Path.of(System.getProperty("cluster.script")).getParent();
@@ -73,15 +72,8 @@ public class SelfContainedJarIT {
     assertTrue(small.length() + " bytes", small.length() < 200_000);
 
     Map<String, String> classes = ownClasses(small);
-    Set<String> missing = new TreeSet<>();
-    ownClasses(JAR)
-        .forEach(
-            (type, file) -> {
-              if (file.contains("org/apache/zeppelin/helium/ApplicationContext")) {
-                missing.add(type);
-              }
-            });
-    assertFalse(missing.isEmpty());
+    Set<String> missing =
+        new TreeSet<>(Set.of("org/apache/zeppelin/clustering/zeppelin/release/ProcessChannel"));
     classes.forEach(
         (type, file) -> {
           assertEquals("major version of " + type, 52, file.charAt(7));

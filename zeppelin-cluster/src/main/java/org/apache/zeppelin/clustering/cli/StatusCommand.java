@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.cli;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
@@ -74,20 +75,33 @@ final class StatusCommand extends ReadCommand {
       text.append(table);
     }
 
-    String open =
-        status.get("processes").items().stream()
-            .filter(each -> !each.get("confined").isAbsent() && !each.get("confined").isTrue())
-            .map(each -> Words.printable(each.get("interpreterGroupId").text()))
-            .collect(Collectors.joining(", "));
-    if (!open.isEmpty()) {
-      line(text, "");
-      line(text, "Processes that are not confined: " + open);
-    }
+    list(
+        text,
+        status,
+        "Processes that are not confined: ",
+        each -> !each.get("confined").isAbsent() && !each.get("confined").isTrue());
+    list(
+        text,
+        status,
+        "Processes without the small jar, such as those from before an upgrade (restart them when convenient): ",
+        each -> each.get("lacksJar").isTrue());
     for (Json start : status.get("waiting").items()) {
       line(text, "");
       text.append(waiting(start, now));
     }
     return text.toString();
+  }
+
+  private static void list(StringBuilder text, Json status, String title, Predicate<Json> listed) {
+    String groups =
+        status.get("processes").items().stream()
+            .filter(listed)
+            .map(each -> Words.printable(each.get("interpreterGroupId").text()))
+            .collect(Collectors.joining(", "));
+    if (!groups.isEmpty()) {
+      line(text, "");
+      line(text, title + groups);
+    }
   }
 
   private static String coloured(Json statement) {

@@ -28,6 +28,11 @@ public interface LocalProcess {
     return false;
   }
 
+  /** True if the module's small jar is not on the class path of the process. */
+  default boolean lacksJar() {
+    return false;
+  }
+
   /** Checks whether the process lives. Without a pid, this can block for a second. */
   Probe.Outcome probe();
 

@@ -555,7 +555,7 @@ public final class Supervisor {
         life -> new ProcessLiveness(life.ref().getInterpreterGroupId(), life.ref().getEpoch()));
   }
 
-  /** Adds who has used each process, and when. */
+  /** Adds who has used each process and when, and whether it lacks the small jar. */
   void addTo(ServerDetails details, ProcessRuns runs) {
     details.setProcesses(new HashMap<>());
     for (Map.Entry<ProcessRef, Long> used :
@@ -569,6 +569,13 @@ public final class Supervisor {
       }
       details.putToProcesses(group, process);
     }
+    select(
+            life -> life.process().filter(it -> it.process().lacksJar()).isPresent(),
+            life -> life.ref().getInterpreterGroupId())
+        .stream()
+        .map(details.getProcesses()::get)
+        .filter(Objects::nonNull)
+        .forEach(process -> process.setLacksJar(true));
   }
 
   /** Time limit for calls that close a session or stop a process. */

@@ -177,6 +177,9 @@ final class StatusLists {
     }
     json.addProperty("runs", runs(process.getInterpreterGroupId()));
     ProcessDetails details = reports.details(entry);
+    if (details.isLacksJar()) {
+      json.addProperty("lacksJar", true);
+    }
     if (details.isSetLastUseMillis()) {
       json.addProperty("lastUse", ClusterApi.time(details.getLastUseMillis()));
     }

@@ -101,8 +101,7 @@ final class ClusterMember implements MemberNotes.Later {
     // Processes, jobs and runs
     interpreters = make.interpreters(notes.open);
     IdleNotices idleNotices = new IdleNotices(interpreters.idle().records(), pages.subscriptions);
-    ParagraphSends sends =
-        new ParagraphSends(interpreters.paragraph, interpreters.processes()::prepare);
+    ParagraphSends sends = new ParagraphSends(interpreters.paragraph);
     paragraphJobs = make.paragraphJobs(notes, interpreters, sends);
     noteRuns =
         make.noteRuns(

@@ -152,8 +152,7 @@ final class MemberInterpreters implements AutoCloseable {
             services.metadata(),
             manager,
             groups,
-            new FormerProcesses(
-                configured.config().get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS), pods.isPresent()),
+            new FormerProcesses(configured.config().get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS)),
             versions,
             launches,
             links,

@@ -150,9 +150,9 @@ final class MemberJobs implements JobServer {
   }
 
   @Override
-  public Cancel cancel(JobRecord job, String className) throws IOException {
+  public Cancel cancel(JobRecord job) throws IOException {
     return processOf(job)
-        .map(found -> interpreters.processes().cancel(found, job, className))
+        .map(found -> interpreters.processes().cancel(found, job))
         .orElse(Cancel.WANTED);
   }
 

@@ -329,7 +329,7 @@ final class ParagraphRuns implements ClusterRuns {
           process.epoch(),
           known.isPresent()
               ? known.get()
-              : interpreter.getOrCreateInterpreterProcess().callRemoteFunction(sends::prepare));
+              : interpreter.getOrCreateInterpreterProcess().callRemoteFunction(sends::askForIds));
     } catch (IOException e) {
       // A former owner may have sent it.
       String prefix = paragraph.recovering() ? "" : "The paragraph was not sent: ";

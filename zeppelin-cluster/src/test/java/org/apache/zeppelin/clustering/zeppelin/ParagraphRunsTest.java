@@ -8,6 +8,7 @@ import static org.junit.Assert.assertSame;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
@@ -41,7 +42,6 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
-import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRun.Execution;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.warm.Warming;
@@ -49,6 +49,7 @@ import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
@@ -77,7 +78,7 @@ public class ParagraphRunsTest {
   private final ParagraphRuns runs =
       new ParagraphRuns(
           paragraph,
-          new ParagraphSends(paragraph, interpreters.processes()::prepare),
+          new ParagraphSends(paragraph),
           jobs,
           interpreters,
           noteRuns,
@@ -154,15 +155,18 @@ public class ParagraphRunsTest {
     assertRefused("owner: host2");
   }
 
-  /** The reply is that of a process which this server has not used; null without the jar. */
-  private String resultIn(Reply reply, int failedStarts) throws Exception {
-    JobRecord record = TestJob.record("owner 1", "p", "group of " + reply, "session");
-    record.bind(1, reply != null);
+  /** Runs in a process which this server has not used. */
+  private String resultIn(boolean hasJar, int failedStarts) throws Exception {
+    JobRecord record = TestJob.record("owner 1", "p", "group of " + hasJar, "session");
+    record.bind(1, hasJar);
     when(job.record()).thenReturn(record);
-    when(interpreters.processes().prepare(any())).thenReturn(Optional.ofNullable(reply));
     LostStarts starts = interpreters.events().lostStarts();
     when(starts.count(any(), any())).thenReturn(5, 5 + failedStarts);
     Client client = mock(Client.class);
+    if (!hasJar) {
+      when(client.completion(any(), any(), any(), anyInt(), any()))
+          .thenThrow(new InterpreterRPCException("not initialized"));
+    }
     when(client.recv_interpret())
         .thenReturn(new RemoteInterpreterResult("SUCCESS", new ArrayList<>(), "", "", ""));
     return runs.interpret(client, "session", "Shell", "", new RemoteInterpreterContext())
@@ -194,8 +198,8 @@ public class ParagraphRunsTest {
   @Test
   public void aLostStartIsShownUnlessTheProcessRaisesAnErrorForIt() throws Exception {
     begin();
-    assertEquals("[]", resultIn(Reply.TELLS_STATE, 1));
-    assertTrue(resultIn(null, 1).contains("may not have started"));
+    assertEquals("[]", resultIn(true, 1));
+    assertTrue(resultIn(false, 1).contains("may not have started"));
     verify(step).warn(contains("may not have started"));
   }
 
@@ -203,9 +207,9 @@ public class ParagraphRunsTest {
   public void theNextOwnerWarnsTheRunOfAnyCodeInAProcessWithoutTheJar() throws Exception {
     begin();
     when(job.life().isUnsent()).thenReturn(false);
-    assertEquals("[]", resultIn(Reply.TELLS_STATE, 0));
+    assertEquals("[]", resultIn(true, 0));
     verify(step, never()).warn(any());
-    assertEquals("[]", resultIn(null, 0));
+    assertEquals("[]", resultIn(false, 0));
     verify(step).warn(contains("not reachable while"));
   }
 
@@ -219,9 +223,9 @@ public class ParagraphRunsTest {
     when(paragraph.process()).thenReturn(Optional.of(mock(RunningProcess.class)));
     LostStarts starts = interpreters.events().lostStarts();
     when(starts.watchManager(any())).thenReturn(() -> false).thenReturn(() -> true);
-    resultIn(null, 0);
+    resultIn(false, 0);
     verify(step, never()).warn(any());
-    assertEquals("[]", resultIn(null, 0));
+    assertEquals("[]", resultIn(false, 0));
     InterpreterResult success = new InterpreterResult(InterpreterResult.Code.SUCCESS);
     runs.answered(null, true, success, null);
 

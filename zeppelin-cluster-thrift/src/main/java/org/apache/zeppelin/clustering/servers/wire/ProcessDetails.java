@@ -22,6 +22,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private static final org.apache.thrift.protocol.TField EVICTABLE_FIELD_DESC = new org.apache.thrift.protocol.TField("evictable", org.apache.thrift.protocol.TType.BOOL, (short)32);
   private static final org.apache.thrift.protocol.TField AWAITED_WORK_FIELD_DESC = new org.apache.thrift.protocol.TField("awaitedWork", org.apache.thrift.protocol.TType.STRING, (short)40);
   private static final org.apache.thrift.protocol.TField MACHINE_FIELD_DESC = new org.apache.thrift.protocol.TField("machine", org.apache.thrift.protocol.TType.STRING, (short)33);
+  private static final org.apache.thrift.protocol.TField LACKS_JAR_FIELD_DESC = new org.apache.thrift.protocol.TField("lacksJar", org.apache.thrift.protocol.TType.BOOL, (short)34);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ProcessDetailsStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ProcessDetailsTupleSchemeFactory();
@@ -35,6 +36,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private boolean evictable; // optional
   private @org.apache.thrift.annotation.Nullable java.lang.String awaitedWork; // optional
   private @org.apache.thrift.annotation.Nullable java.lang.String machine; // optional
+  private boolean lacksJar; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -73,7 +75,11 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     /**
      * Id of the member on whose machine it runs, if that is not the manager's. It may be offline.
      */
-    MACHINE((short)33, "machine");
+    MACHINE((short)33, "machine"),
+    /**
+     * True if the small jar is not on its class path.
+     */
+    LACKS_JAR((short)34, "lacksJar");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -107,6 +113,8 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
           return AWAITED_WORK;
         case 33: // MACHINE
           return MACHINE;
+        case 34: // LACKS_JAR
+          return LACKS_JAR;
         default:
           return null;
       }
@@ -156,8 +164,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
   private static final int __IDLEMILLIS_ISSET_ID = 3;
   private static final int __STOPMILLIS_ISSET_ID = 4;
   private static final int __EVICTABLE_ISSET_ID = 5;
+  private static final int __LACKSJAR_ISSET_ID = 6;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.CPU_USED,_Fields.MEMORY_USED,_Fields.NOTE_IDS,_Fields.LAST_USE_MILLIS,_Fields.IDLE_MILLIS,_Fields.STOP_MILLIS,_Fields.EVICTABLE,_Fields.AWAITED_WORK,_Fields.MACHINE};
+  private static final _Fields[] optionals = {_Fields.CPU_USED,_Fields.MEMORY_USED,_Fields.NOTE_IDS,_Fields.LAST_USE_MILLIS,_Fields.IDLE_MILLIS,_Fields.STOP_MILLIS,_Fields.EVICTABLE,_Fields.AWAITED_WORK,_Fields.MACHINE,_Fields.LACKS_JAR};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -180,6 +189,8 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
     tmpMap.put(_Fields.MACHINE, new org.apache.thrift.meta_data.FieldMetaData("machine", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
+    tmpMap.put(_Fields.LACKS_JAR, new org.apache.thrift.meta_data.FieldMetaData("lacksJar", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ProcessDetails.class, metaDataMap);
   }
@@ -208,6 +219,7 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     if (other.isSetMachine()) {
       this.machine = other.machine;
     }
+    this.lacksJar = other.lacksJar;
   }
 
   @Override
@@ -232,6 +244,8 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     this.evictable = false;
     this.awaitedWork = null;
     this.machine = null;
+    setLacksJarIsSet(false);
+    this.lacksJar = false;
   }
 
   /**
@@ -517,6 +531,35 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     }
   }
 
+  /**
+   * True if the small jar is not on its class path.
+   */
+  public boolean isLacksJar() {
+    return this.lacksJar;
+  }
+
+  /**
+   * True if the small jar is not on its class path.
+   */
+  public ProcessDetails setLacksJar(boolean lacksJar) {
+    this.lacksJar = lacksJar;
+    setLacksJarIsSet(true);
+    return this;
+  }
+
+  public void unsetLacksJar() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __LACKSJAR_ISSET_ID);
+  }
+
+  /** Returns true if field lacksJar is set (has been assigned a value) and false otherwise */
+  public boolean isSetLacksJar() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __LACKSJAR_ISSET_ID);
+  }
+
+  public void setLacksJarIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __LACKSJAR_ISSET_ID, value);
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -592,6 +635,14 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       }
       break;
 
+    case LACKS_JAR:
+      if (value == null) {
+        unsetLacksJar();
+      } else {
+        setLacksJar((java.lang.Boolean)value);
+      }
+      break;
+
     }
   }
 
@@ -626,6 +677,9 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     case MACHINE:
       return getMachine();
 
+    case LACKS_JAR:
+      return isLacksJar();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -656,6 +710,8 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       return isSetAwaitedWork();
     case MACHINE:
       return isSetMachine();
+    case LACKS_JAR:
+      return isSetLacksJar();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -754,6 +810,15 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         return false;
     }
 
+    boolean this_present_lacksJar = true && this.isSetLacksJar();
+    boolean that_present_lacksJar = true && that.isSetLacksJar();
+    if (this_present_lacksJar || that_present_lacksJar) {
+      if (!(this_present_lacksJar && that_present_lacksJar))
+        return false;
+      if (this.lacksJar != that.lacksJar)
+        return false;
+    }
+
     return true;
   }
 
@@ -796,6 +861,10 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
     hashCode = hashCode * 8191 + ((isSetMachine()) ? 131071 : 524287);
     if (isSetMachine())
       hashCode = hashCode * 8191 + machine.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetLacksJar()) ? 131071 : 524287);
+    if (isSetLacksJar())
+      hashCode = hashCode * 8191 + ((lacksJar) ? 131071 : 524287);
 
     return hashCode;
   }
@@ -898,6 +967,16 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetLacksJar(), other.isSetLacksJar());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetLacksJar()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.lacksJar, other.lacksJar);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -985,6 +1064,12 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       } else {
         sb.append(this.machine);
       }
+      first = false;
+    }
+    if (isSetLacksJar()) {
+      if (!first) sb.append(", ");
+      sb.append("lacksJar:");
+      sb.append(this.lacksJar);
       first = false;
     }
     sb.append(")");
@@ -1116,6 +1201,14 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
             break;
+          case 34: // LACKS_JAR
+            if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
+              struct.lacksJar = iprot.readBool();
+              struct.setLacksJarIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
           default:
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
         }
@@ -1183,6 +1276,11 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
           oprot.writeFieldEnd();
         }
       }
+      if (struct.isSetLacksJar()) {
+        oprot.writeFieldBegin(LACKS_JAR_FIELD_DESC);
+        oprot.writeBool(struct.lacksJar);
+        oprot.writeFieldEnd();
+      }
       if (struct.awaitedWork != null) {
         if (struct.isSetAwaitedWork()) {
           oprot.writeFieldBegin(AWAITED_WORK_FIELD_DESC);
@@ -1236,7 +1334,10 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (struct.isSetMachine()) {
         optionals.set(8);
       }
-      oprot.writeBitSet(optionals, 9);
+      if (struct.isSetLacksJar()) {
+        optionals.set(9);
+      }
+      oprot.writeBitSet(optionals, 10);
       if (struct.isSetCpuUsed()) {
         oprot.writeI64(struct.cpuUsed);
       }
@@ -1270,12 +1371,15 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (struct.isSetMachine()) {
         oprot.writeString(struct.machine);
       }
+      if (struct.isSetLacksJar()) {
+        oprot.writeBool(struct.lacksJar);
+      }
     }
 
     @Override
     public void read(org.apache.thrift.protocol.TProtocol prot, ProcessDetails struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-      java.util.BitSet incoming = iprot.readBitSet(9);
+      java.util.BitSet incoming = iprot.readBitSet(10);
       if (incoming.get(0)) {
         struct.cpuUsed = iprot.readI64();
         struct.setCpuUsedIsSet(true);
@@ -1320,6 +1424,10 @@ public class ProcessDetails implements org.apache.thrift.TBase<ProcessDetails, P
       if (incoming.get(8)) {
         struct.machine = iprot.readString();
         struct.setMachineIsSet(true);
+      }
+      if (incoming.get(9)) {
+        struct.lacksJar = iprot.readBool();
+        struct.setLacksJarIsSet(true);
       }
     }
   }

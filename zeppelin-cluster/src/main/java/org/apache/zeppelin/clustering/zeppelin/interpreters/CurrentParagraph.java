@@ -45,8 +45,6 @@ public final class CurrentParagraph {
 
     private Optional<String> openFailure = Optional.empty();
 
-    boolean preparationBroke;
-
     /** Empty if a user watches the job. */
     Optional<HomeWaits.Wait> home = Optional.empty();
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
-import com.google.common.primitives.Longs;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,17 +8,8 @@ import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TBinaryProtocol;
 import org.apache.thrift.transport.TSocket;
@@ -31,16 +20,8 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.threads.Pause;
-import org.apache.zeppelin.clustering.zeppelin.release.BackgroundWork;
-import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
-import org.apache.zeppelin.clustering.zeppelin.release.LaunchReport;
-import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
-import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
-import org.apache.zeppelin.clustering.zeppelin.release.ReconnectedProcess;
-import org.apache.zeppelin.clustering.zeppelin.release.ResentOutput;
-import org.apache.zeppelin.helium.HeliumType;
+import org.apache.zeppelin.clustering.zeppelin.release.ProcessRequest;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
-import org.apache.zeppelin.interpreter.thrift.RemoteApplicationResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,30 +35,17 @@ public final class FormerProcesses {
   private static final int CALL_TIMEOUT_MILLIS = 5_000;
   private static final long END_MILLIS = 5_000;
   private static final long PROBE_PAUSE_MILLIS = 250;
-  private static final int REPORT_LINES = 4;
 
-  /** Id and name under which a process loads a class of this module as a Helium application. */
-  private static final String APPLICATION = "zeppelin-cluster";
+  /** A session and a job that no process has. */
+  private static final String UNKNOWN = "zeppelin-cluster";
 
-  private final List<String> jars = new ArrayList<>(ProcessJars.present());
   private final long closeMillis;
 
   /**
    * @param closeMillis how long the interpreters of a process may take to close
    */
   public FormerProcesses(long closeMillis) {
-    this(closeMillis, false);
-  }
-
-  /**
-   * @param inPods true if processes have a {@link PodJar}. On a shared machine, any user could
-   *     write it
-   */
-  public FormerProcesses(long closeMillis, boolean inPods) {
     this.closeMillis = closeMillis;
-    if (inPods) {
-      jars.add(0, PodJar.IN_POD.toString());
-    }
   }
 
   /** True when the host name or address belongs to this machine. */
@@ -153,13 +121,8 @@ public final class FormerProcesses {
   private static RemoteInterpreterService.Client answering(TSocket socket) throws TException {
     RemoteInterpreterService.Client client =
         new RemoteInterpreterService.Client(new TBinaryProtocol(socket));
-    client.getStatus(APPLICATION, APPLICATION);
+    client.getStatus(UNKNOWN, UNKNOWN);
     return client;
-  }
-
-  /** A process does not load an id that is loaded, and requests can overlap. */
-  private static String newId() {
-    return APPLICATION + "-" + UUID.randomUUID();
   }
 
   private boolean closesPort(ProcessEntry process, long millis) throws IOException {
@@ -202,23 +165,7 @@ public final class FormerProcesses {
   private Optional<ProcessReport> ask(ProcessEntry process, String host, String port)
       throws IOException {
     try (TSocket socket = connect(process)) {
-      RemoteInterpreterService.Client client = answering(socket);
-      StringBuilder answer = new StringBuilder();
-      load(client, LaunchReport.class, newId(), host, port, answer::append);
-      String[] lines = answer.toString().split("\n", REPORT_LINES);
-      if (lines.length < REPORT_LINES || !lines[0].equals(LaunchReport.HEAD)) {
-        // The question has no answer over a broken connection either.
-        client.getStatus(APPLICATION, APPLICATION);
-        return Optional.empty();
-      }
-      return Optional.of(
-          new ProcessReport(
-              lines[3],
-              Stream.of(lines[2].split(" ", -1))
-                  .map(Longs::tryParse)
-                  .filter(Objects::nonNull)
-                  .collect(Collectors.toSet()),
-              lines[1]));
+      return ProcessRequest.report(host, port).send(answering(socket));
     } catch (TException e) {
       throw new IOException(
           describe(process)
@@ -235,134 +182,27 @@ public final class FormerProcesses {
    * event server. The process keeps its own values and variables.
    *
    * @param lost false if the former manager hands the process over, and still answers its calls
+   * @return false if the process lacks the small jar, and so loses its shared values
    * @throws IOException when the process does not answer; a hung process never does
    */
-  void reconnect(ProcessEntry process, String eventHost, int eventPort, boolean lost)
+  boolean reconnect(ProcessEntry process, String eventHost, int eventPort, boolean lost)
       throws IOException {
     try (TSocket socket = connect(process)) {
       RemoteInterpreterService.Client client = answering(socket);
       client.reconnect(eventHost, eventPort);
-      keepValues(process, client, lost);
+      return ProcessRequest.reconnected(lost).send(client).isPresent();
     } catch (InterpreterRPCException e) {
-      // An error is an answer. A process without an interpreter fails after it has redirected its
-      // events, and has no values to keep.
-      LOGGER.info(
+      // An error is an answer. A process with neither the jar nor an interpreter fails after it has
+      // redirected its events, and has no values to keep.
+      LOGGER.warn(
           "Process reconnected with an error process={}: {}",
           process.getInterpreterGroupId(),
           e.toString());
+      return false;
     } catch (TException e) {
       throw new IOException(
           "its process at " + address(process) + " does not answer (" + e.getMessage() + ")", e);
     }
-  }
-
-  private void keepValues(
-      ProcessEntry process, RemoteInterpreterService.Client client, boolean lost) {
-    String cause = lost ? ReconnectedProcess.LOST : "";
-    Map<String, String> failures =
-        load(client, ReconnectedProcess.class, APPLICATION, "", cause, answer -> {});
-    if (!failures.isEmpty()) {
-      LOGGER.warn(
-          "Shared values of a process lost process={}: the process cannot load the module ({})."
-              + " Install the module under the same path on all machines",
-          process.getInterpreterGroupId(),
-          failures);
-    }
-  }
-
-  /**
-   * Makes the process send the whole output of a running paragraph as an event.
-   *
-   * @return the reason for each jar that the process cannot load; empty after a success
-   */
-  Map<String, String> resendOutput(
-      RemoteInterpreterService.Client client, String noteId, String paragraphId) {
-    return load(client, ResentOutput.class, newId(), noteId, paragraphId, answer -> {});
-  }
-
-  /**
-   * See {@link ParagraphSends.Preparation}.
-   *
-   * @throws TException if the connection is broken
-   */
-  Optional<Reply> prepare(RemoteInterpreterService.Client client) throws TException {
-    String id = ReceivedParagraphs.RUN_ID + "-" + UUID.randomUUID();
-    StringBuilder answer = new StringBuilder();
-    load(client, ReceivedParagraphs.class, id, "", APPLICATION, answer::append);
-    Optional<Reply> reply =
-        Stream.of(Reply.values()).filter(each -> each.is(answer.toString())).findAny();
-    if (reply.isEmpty()) {
-      // The question has no answer over a broken connection either.
-      client.getStatus(APPLICATION, APPLICATION);
-    }
-    return reply;
-  }
-
-  /** Returns the answer of {@link DeadPython}. Changes nothing in the process. */
-  String findDeadPython(
-      RemoteInterpreterService.Client client, String sessionId, String className) {
-    return deadPython(client, sessionId, className, DeadPython.LOOK);
-  }
-
-  void replaceDeadPython(
-      RemoteInterpreterService.Client client, String sessionId, String className) {
-    deadPython(client, sessionId, className, "");
-  }
-
-  private String deadPython(
-      RemoteInterpreterService.Client client, String sessionId, String className, String mode) {
-    StringBuilder answer = new StringBuilder();
-    load(client, DeadPython.class, newId() + mode, sessionId, className, answer::append);
-    return answer.toString();
-  }
-
-  /**
-   * Asks a process for Spark's jobs and streaming queries.
-   *
-   * @return what it has answered, or why it has not; empty if it has none
-   */
-  Map<String, String> backgroundWork(RemoteInterpreterService.Client client) {
-    return load(client, BackgroundWork.class, newId(), "", "", answer -> {});
-  }
-
-  /**
-   * Loads a Helium application in the process, from the first of {@link ProcessJars} that it has.
-   *
-   * @param unloaded gets the message with which the application was unloaded
-   * @return the reason for each jar that was tried; empty after a success
-   */
-  private Map<String, String> load(
-      RemoteInterpreterService.Client client,
-      Class<?> type,
-      String id,
-      String noteId,
-      String paragraphId,
-      Consumer<String> unloaded) {
-    Map<String, String> failures = new LinkedHashMap<>();
-    for (String module : jars) {
-      try {
-        RemoteApplicationResult result =
-            client.loadApplication(id, application(module, type), noteId, paragraphId);
-        if (result.isSuccess()) {
-          RemoteApplicationResult end = client.unloadApplication(id);
-          unloaded.accept(end.getMsg());
-          return end.isSuccess() ? Map.of() : Map.of(module, String.valueOf(end.getMsg()));
-        }
-        failures.put(module, result.getMsg());
-      } catch (TException e) {
-        failures.put(module, e.toString());
-      }
-    }
-    return failures;
-  }
-
-  private static String application(String module, Class<?> type) {
-    JsonObject application = new JsonObject();
-    application.addProperty("type", HeliumType.APPLICATION.name());
-    application.addProperty("name", APPLICATION);
-    application.addProperty("artifact", module);
-    application.addProperty("className", type.getName());
-    return application.toString();
   }
 
   /**

@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.jobs.JobLife.Phase;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.JobRunner;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.zeppelin.release.ProcessRequest;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.interpreter.InterpreterResult;
@@ -60,25 +61,17 @@ public final class ParagraphSends {
   /** The local property with which Zeppelin asks a process for a job that it has already. */
   private static final String RECOVER = "isRecover";
 
-  /** Prepares a process for ids. */
-  public interface Preparation {
-    /** Returns what the process can do with ids; empty if it must get none. */
-    Optional<Reply> prepare(Client client) throws TException;
-  }
-
   private final CurrentParagraph current;
-  private final Preparation preparation;
 
-  /** The reply of each process to its preparation. A forgotten one is asked again. */
-  private final Map<ProcessRef, Optional<Reply>> prepared =
+  /** Whether each process takes ids. A forgotten one is asked again. */
+  private final Map<ProcessRef, Boolean> takesIds =
       CacheBuilder.newBuilder()
           .maximumSize(REMEMBERED_PROCESSES)
-          .<ProcessRef, Optional<Reply>>build()
+          .<ProcessRef, Boolean>build()
           .asMap();
 
-  public ParagraphSends(CurrentParagraph current, Preparation preparation) {
+  public ParagraphSends(CurrentParagraph current) {
     this.current = current;
-    this.preparation = preparation;
   }
 
   /**
@@ -137,7 +130,7 @@ public final class ParagraphSends {
       answer = sendAgain(request, job);
     }
     // Code can print the same sentence. The job cannot arrive any more, so the process can tell.
-    boolean missing = isUnknown(answer) && (id.isEmpty() || request.arrival(id.get()).isEmpty());
+    boolean missing = isUnknown(answer) && (id.isEmpty() || !request.hasJob(id.get()));
     if (life.isContinued()) {
       return missing
           ? request.fail(
@@ -170,52 +163,40 @@ public final class ParagraphSends {
     return request.run(id);
   }
 
-  /** Empty until this server has {@linkplain #prepare prepared} the process. */
+  /** Empty until this server has {@linkplain #askForIds asked} the process. */
   public Optional<Boolean> takesIds(ProcessRef process) {
-    return Optional.ofNullable(prepared.get(process)).map(Optional::isPresent);
+    return Optional.ofNullable(takesIds.get(process));
   }
 
   /**
-   * Makes one attempt to prepare the calling thread's process. Returns true if it takes ids.
+   * Returns true if the calling thread's process takes ids.
    *
    * @throws TException if the connection breaks; the same thread may then call again
    */
-  public boolean prepare(Client client) throws TException {
-    ProcessRef process = current.process().orElseThrow().ref();
-    CurrentParagraph.Attempt attempt = current.attempt().orElseThrow();
-    try {
-      return prepare(client, process).isPresent();
-    } catch (TException e) {
-      if (attempt.preparationBroke) {
-        // A process whose Java is too old for the module closes the connection each time.
-        LOGGER.info("Runs get no ids process={}: {}", process, e.toString());
-        prepared.putIfAbsent(process, Optional.empty());
-      }
-      attempt.preparationBroke = true;
-      throw e;
-    }
+  public boolean askForIds(Client client) throws TException {
+    return askForIds(client, current.process().orElseThrow().ref());
   }
 
-  private Optional<Reply> prepare(Client client, ProcessRef process) throws TException {
-    Optional<Reply> reply =
-        prepared.containsKey(process) ? prepared.get(process) : preparation.prepare(client);
-    prepared.put(process, reply);
-    return reply;
+  private boolean askForIds(Client client, ProcessRef process) throws TException {
+    Boolean known = takesIds.get(process);
+    boolean takes = known == null ? ProcessRequest.isOpen(client) : known;
+    takesIds.put(process, takes);
+    return takes;
   }
 
   /** The status of a sent job. Without the module's jar, it can be that of a clone's paragraph. */
   public Job.Status status(Client client, String sessionId, JobRecord job) throws TException {
     if (job.idInProcess().isPresent()) {
-      prepare(client, new ProcessRef(job.group(), job.epoch()));
+      askForIds(client, new ProcessRef(job.group(), job.epoch()));
     }
     return Job.Status.valueOf(client.getStatus(sessionId, nameOf(job)));
   }
 
   /** What a request for the status or the progress of a sent job has as the paragraph's id. */
   public String nameOf(JobRecord job) {
-    Optional<Reply> reply = prepared.get(new ProcessRef(job.group(), job.epoch()));
+    ProcessRef process = new ProcessRef(job.group(), job.epoch());
     return job.idInProcess()
-        .filter(id -> Optional.of(Reply.TELLS_STATE).equals(reply))
+        .filter(id -> takesIds.getOrDefault(process, false))
         .orElse(job.paragraphId());
   }
 
@@ -223,36 +204,25 @@ public final class ParagraphSends {
   public boolean hidesLostStarts(Client client, JobRecord job) {
     ProcessRef process = new ProcessRef(job.group(), job.epoch());
     try {
-      return job.idInProcess().isEmpty()
-          || !prepare(client, process).equals(Optional.of(Reply.TELLS_STATE));
+      return job.idInProcess().isEmpty() || !askForIds(client, process);
     } catch (TException e) {
       return true;
     }
   }
 
   /**
-   * Cancels one job. Zeppelin's own call names only the paragraph, whose id clones share. The
-   * process needs the session and the class of any interpreter that it has.
+   * Cancels one job. Zeppelin's own call names only the paragraph, whose id clones share.
    *
    * @return {@code WANTED}, without any effect, if the process lacks the module's jar
    */
-  public static Cancel cancel(
-      Client client, Optional<String> id, String sessionId, String className) throws TException {
+  public static Cancel cancel(Client client, Optional<String> id) throws TException {
     if (id.isEmpty()) {
       return Cancel.WANTED;
     }
-    String request = ReceivedParagraphs.Question.CANCEL.about(id.get());
-    Map<String, String> recover = Map.of(RECOVER, "true");
-    client.send_interpret(
-        sessionId,
-        className,
-        "",
-        new RemoteInterpreterContext("", "", request, "", "", "", "{}", "{}", "{}", "{}", recover));
-    RemoteInterpreterResult reply = client.recv_interpret();
-    if (says(reply, Code.SUCCESS, Reply.ENDED)) {
-      return Cancel.MISSED;
-    }
-    return Code.SUCCESS.name().equals(reply.getCode()) ? Cancel.DELIVERED : Cancel.WANTED;
+    return ProcessRequest.cancel(id.get())
+        .send(client)
+        .map(hit -> hit ? Cancel.DELIVERED : Cancel.MISSED)
+        .orElse(Cancel.WANTED);
   }
 
   /** Only spares other errors a question to the process: code can print the same text. */
@@ -316,28 +286,19 @@ public final class ParagraphSends {
 
     /** Fails with the reason if the process confirms that the job will never run. */
     RemoteInterpreterResult lastCall(Optional<String> id, String reason) throws TException {
-      try {
-        return result(id.map(ReceivedParagraphs.Question.LAST_CALL::about));
-      } catch (InterpreterRPCException e) {
-        if (Reply.TOO_LATE.ends(e.getErrorMessage())) {
-          return fail(Answer.NOT_RUN, reason);
-        }
-        throw e;
-      }
+      boolean tooLate = ProcessRequest.lastCall(id.orElseThrow()).send(client).orElse(false);
+      return tooLate ? fail(Answer.NOT_RUN, reason) : result(id);
     }
 
-    /** Empty if the process does not have the job, or lacks the module's jar. */
-    Optional<RemoteInterpreterResult> arrival(String id) throws TException {
-      return Optional.of(ask(Optional.of(ReceivedParagraphs.Question.ARRIVAL.about(id))))
-          .filter(reply -> Code.SUCCESS.name().equals(reply.getCode()));
+    /** Also false if the process lacks the module's jar. */
+    boolean hasJob(String id) throws TException {
+      return ProcessRequest.hasJob(id).send(client).orElse(false);
     }
 
     /** Empty if the interpreter has opened, or the process cannot tell. */
     Optional<String> openFailure(String id) {
       try {
-        return arrival(id)
-            .filter(reply -> reply.getMsgSize() == 1)
-            .flatMap(reply -> reply.getMsg().get(0).getData().lines().findFirst());
+        return ProcessRequest.openFailure(id).send(client).flatMap(why -> why.lines().findFirst());
       } catch (TException e) {
         // The job has its result, and the next one shows the failure again.
         LOGGER.debug("Opening of an interpreter unknown paragraph={}", context.getParagraphId(), e);

@@ -23,7 +23,7 @@ public final class PodJar {
 
   /**
    * The script saves a library in {@code /tmp/local-repo/SETTING}. One level up, the jar has the
-   * same path in all pods, and is not on the class path.
+   * same path in all pods.
    */
   private static final String LIBRARY = "../" + ProcessJars.SMALL;
 

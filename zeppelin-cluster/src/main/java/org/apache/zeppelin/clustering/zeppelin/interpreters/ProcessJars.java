@@ -4,12 +4,14 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.confinement.RealPath;
 
-/** The paths at which an interpreter process may find the module's classes on its machine. */
+/** Puts the small jar on the class path of interpreter processes. */
 final class ProcessJars {
 
   /** The small jar. Its name is the same in all releases, so that an upgrade only replaces it. */
@@ -18,21 +20,23 @@ final class ProcessJars {
   /** A distribution that is built with -Pcluster has the module's archive there. */
   private static final String ARCHIVE = "../zeppelin-cluster/lib/";
 
+  /** Zeppelin's start script adds all other entries to this variable. */
+  private static final String CLASS_PATH = "ZEPPELIN_INTP_CLASSPATH";
+
   private ProcessJars() {}
 
-  static List<String> present() {
+  /** Empty if the installation lacks it. */
+  static Optional<Path> small() {
     return beside(module());
   }
 
-  /** The file that travels with a launch; empty if the installation lacks it. */
-  static Optional<Path> small() {
-    return small(module()).findFirst();
-  }
-
-  private static Stream<Path> small(Path module) {
+  /** A link to the module does not count, because a process must not get its libraries. */
+  static Optional<Path> beside(Path module) {
     return Stream.of(SMALL, ARCHIVE + SMALL)
         .map(name -> module.resolveSibling(name).normalize())
-        .filter(Files::exists);
+        .filter(Files::exists)
+        .filter(jar -> !RealPath.of(jar).path().equals(RealPath.of(module).path()))
+        .findFirst();
   }
 
   static Path module() {
@@ -42,13 +46,30 @@ final class ProcessJars {
   }
 
   /**
-   * Returns the paths, best first. The module itself has the classes too. YARN puts the files of a
-   * launch into the working directory.
+   * Returns the properties that differ during a launch. {@link YarnLaunch} and {@link PodJar} bring
+   * the file to other machines.
+   *
+   * @param environment that of this server
    */
-  static List<String> beside(Path module) {
-    return Stream.concat(small(module), Stream.of(module, Path.of(SMALL)))
-        .map(path -> path.normalize().toString())
-        .distinct()
-        .collect(Collectors.toList());
+  static Map<String, String> overrides(
+      Map<String, String> properties,
+      Map<String, String> environment,
+      Optional<Path> jar,
+      Optional<YarnLaunch> yarn,
+      boolean inPod) {
+    boolean inContainer = yarn.filter(YarnLaunch::containsProcess).isPresent();
+    if (jar.isEmpty() || (inContainer && yarn.get() != YarnLaunch.ZEPPELIN)) {
+      // Spark and Flink build the class paths of their containers themselves.
+      return Map.of();
+    }
+    List<String> entries = new ArrayList<>();
+    entries.add(
+        properties.getOrDefault(
+            CLASS_PATH, inContainer || inPod ? "" : environment.getOrDefault(CLASS_PATH, "")));
+    // On a shared machine, any user could write the path of a pod, or a relative one.
+    entries.add(inPod ? PodJar.IN_POD.toString() : "");
+    entries.add(inContainer ? SMALL : jar.get().toString());
+    entries.removeIf(String::isEmpty);
+    return Map.of(CLASS_PATH, String.join(":", entries));
   }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public enum YarnLaunch {
   /** The driver is in the application. */
-  SPARK("spark.yarn.tags", "spark.files", ","),
+  SPARK("spark.yarn.tags", "spark.jars", ","),
   /** The driver is on this machine, and submits the application when its interpreter opens. */
   SPARK_CLIENT("spark.yarn.tags", "", ""),
   /** The interpreter is in the JobManager. */
@@ -40,8 +40,10 @@ public enum YarnLaunch {
   private static final String FORCE_SHUTDOWN = "zeppelin.interpreter.forceShutdown";
   private static final String NOT_FOLLOWED =
       "The cluster neither follows nor kills its applications";
+  private static final String NO_JAR = "Its process gets no small jar";
   private static final String FLINK_PREVIOUS_FILES = "yarn.ship-directories";
-  private static final String SPARK_FURTHER_FILES = "spark.yarn.dist.files";
+  private static final String FLINK_CLASS_PATH = "pipeline.classpaths";
+  private static final String SPARK_FURTHER_FILES = "spark.yarn.dist.jars";
 
   final String tagsProperty;
   private final String filesProperty;
@@ -114,8 +116,14 @@ public enum YarnLaunch {
     if (launch.get().ofSite(FLINK.tagsProperty, properties, site).isEmpty()) {
       return Optional.of(NOT_FOLLOWED + inConfigYaml(FLINK.tagsProperty));
     }
-    return launch.get() == FLINK && FLINK.shippedByFlink(properties, site).isEmpty()
-        ? Optional.of("Its process gets no small jar" + inConfigYaml(FLINK.filesProperty))
+    if (launch.get() != FLINK) {
+      return Optional.empty();
+    }
+    if (FLINK.shippedByFlink(properties, site).isEmpty()) {
+      return Optional.of(NO_JAR + inConfigYaml(FLINK.filesProperty));
+    }
+    return FLINK.ofSite(FLINK_CLASS_PATH, properties, site).isEmpty()
+        ? Optional.of(NO_JAR + inConfigYaml(FLINK_CLASS_PATH))
         : Optional.empty();
   }
 
@@ -166,6 +174,13 @@ public enum YarnLaunch {
     if (jar.isPresent()) {
       overrides.putAll(withJar(properties, site, jar.get()));
     }
+    if (jar.isPresent() && this == FLINK) {
+      // The class loader of the interpreter must have the jar. The URL is relative to the
+      // container.
+      ofSite(FLINK_CLASS_PATH, properties, site)
+          .map(urls -> joined(";", urls, "file:" + jar.get().getFileName()))
+          .ifPresent(urls -> overrides.put(FLINK_CLASS_PATH, urls));
+    }
     return Collections.unmodifiableMap(overrides);
   }
 
@@ -211,19 +226,19 @@ public enum YarnLaunch {
       throws IOException {
     String name = jar.getFileName().toString();
     String property = filesProperty;
-    // Zeppelin overrides the site's default of spark.files anyway.
+    // Zeppelin overrides the site's default of spark.jars anyway.
     Optional<String> files =
         this == FLINK
             ? shippedByFlink(properties, site)
             : Optional.of(properties.getOrDefault(filesProperty, ""));
     if (this == SPARK) {
       String further = ofSite(SPARK_FURTHER_FILES, properties, site).orElseThrow();
-      List<String> option = site.sparkOption("--files");
+      List<String> option = site.sparkOption("--jars");
       // Spark refuses two files with the same name.
       if (further.contains(name) || option.stream().anyMatch(it -> it.contains(name))) {
         return Map.of();
       }
-      // The option replaces spark.files, but Spark adds it to the further files.
+      // The option replaces spark.jars, but Spark adds it to the further files.
       if (!option.isEmpty()) {
         property = SPARK_FURTHER_FILES;
         files = Optional.of(further);

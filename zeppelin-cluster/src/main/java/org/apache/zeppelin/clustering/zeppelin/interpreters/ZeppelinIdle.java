@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +13,6 @@ import org.apache.zeppelin.clustering.interpreters.Supervisor;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.words.Words;
-import org.apache.zeppelin.clustering.zeppelin.release.BackgroundWork;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
@@ -27,6 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class ZeppelinIdle implements LocalIdle {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinIdle.class);
+  private static final String CANNOT_TELL = "the process cannot tell its jobs";
 
   private final InterpreterSettingManager settings;
   private final ZeppelinGroups groups;
@@ -82,22 +81,19 @@ public final class ZeppelinIdle implements LocalIdle {
         .ifPresent(setting -> names.add(setting.getGroup()));
     String kind = String.join(" ", names).toLowerCase(Locale.ROOT);
     boolean usuallyHasDriver = kind.contains("spark") || kind.contains("python");
-    List<String> work =
+    Optional<String> work =
         cautious && kind.contains("livy")
-            ? List.of("Livy does not tell its jobs")
-            : processes.backgroundWork(process).stream()
-                .filter(
-                    answer ->
-                        answer.contains(BackgroundWork.ACTIVE)
-                            || answer.equals(ZeppelinProcesses.NO_ANSWER)
-                            || (cautious && usuallyHasDriver))
-                .collect(Collectors.toList());
-    if (!work.isEmpty()) {
-      LOGGER.info("Process counts as used group={}: {}", process.getInterpreterGroupId(), work);
-    }
-    return work.stream()
-        .findFirst()
-        .map(answer -> Words.printable(answer.replace(BackgroundWork.ACTIVE, "")));
+            ? Optional.of("Livy does not tell its jobs")
+            : processes
+                .backgroundWork(process)
+                .or(() -> Optional.of(cautious && usuallyHasDriver ? CANNOT_TELL : ""))
+                .filter(answer -> !answer.isEmpty())
+                .map(Words::printable);
+    work.ifPresent(
+        what ->
+            LOGGER.info(
+                "Process counts as used group={}: {}", process.getInterpreterGroupId(), what));
+    return work;
   }
 
   private static Set<String> classes(ProcessEntry process) {

@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.zeppelin.release.ProcessRequest;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 import org.slf4j.Logger;
@@ -50,6 +51,7 @@ final class ZeppelinProcess implements LocalProcess {
   private final Optional<SiteSettings> site;
   private final Consumer<RemoteInterpreterProcess> disconnect;
   private volatile boolean confined;
+  private volatile boolean hasJar;
 
   /**
    * @param marked true for an application that is killed if it outlives its entry
@@ -80,6 +82,37 @@ final class ZeppelinProcess implements LocalProcess {
   ZeppelinProcess confined(boolean value) {
     confined = value;
     return this;
+  }
+
+  /**
+   * Opens the channel of a process that no other server knows yet, and returns this.
+   *
+   * @param launched the properties of the launch
+   */
+  ZeppelinProcess openChannel(Map<String, String> launched) {
+    try {
+      process.callRemoteFunction(
+          client -> {
+            ProcessRequest.open(client, interpreterGroupId, withResultCache(launched));
+            return null;
+          });
+      return withJar(true);
+    } catch (RuntimeException e) {
+      LOGGER.warn(
+          "Process runs without the small jar group={}: {}", interpreterGroupId, e.getMessage());
+      return withJar(false);
+    }
+  }
+
+  /** Records whether the process has a channel, and returns this. */
+  ZeppelinProcess withJar(boolean value) {
+    hasJar = value;
+    return this;
+  }
+
+  @Override
+  public boolean lacksJar() {
+    return !hasJar;
   }
 
   @Override
@@ -140,13 +173,18 @@ final class ZeppelinProcess implements LocalProcess {
   @Override
   public void createInterpreter(
       String sessionId, String className, String userName, Map<String, String> properties) {
-    Map<String, String> all = new HashMap<>(properties);
-    all.putIfAbsent(RESULT_CACHE, RESULT_CACHE_SECONDS);
+    Map<String, String> all = withResultCache(properties);
     process.callRemoteFunction(
         client -> {
           client.createInterpreter(interpreterGroupId, sessionId, className, all, userName);
           return null;
         });
+  }
+
+  private static Map<String, String> withResultCache(Map<String, String> properties) {
+    Map<String, String> all = new HashMap<>(properties);
+    all.putIfAbsent(RESULT_CACHE, RESULT_CACHE_SECONDS);
+    return all;
   }
 
   @Override

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
-import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
+import org.apache.zeppelin.clustering.zeppelin.release.ProcessRequest;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.InterpreterOption;
@@ -53,7 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class ZeppelinProcesses implements LocalInterpreters {
 
   /** The work in the background of a process that was silent. */
-  static final String NO_ANSWER = "no answer";
+  private static final String NO_ANSWER = "no answer";
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinProcesses.class);
 
@@ -154,6 +153,9 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     try {
       Optional<YarnLaunch> onYarn = onYarn(setting, request);
       Optional<SiteSettings> site = Optional.empty();
+      overrides.putAll(
+          ProcessJars.overrides(
+              request.properties(), System.getenv(), ProcessJars.small(), onYarn, isPod(setting)));
       if (onYarn.isPresent()) {
         yarn.ifPresent(manager -> manager.expect(request.userName()));
         Map<String, String> decided = new HashMap<>(request.properties());
@@ -179,7 +181,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
           groups.createProcess(group, request.userName(), properties);
       overrides
           .keySet()
-          .forEach(name -> properties.compute(name, (key, used) -> request.properties().get(name)));
+          .forEach(name -> properties.compute(name, (key, any) -> request.properties().get(name)));
       if (process instanceof AttachedProcess) {
         // During this start, a user of this server has attached to a process of another server.
         throw new IOException("Another server has started the process of " + group.getId());
@@ -198,16 +200,18 @@ public final class ZeppelinProcesses implements LocalInterpreters {
             links.to(
                 request.settingName(), group.getId(), process.getHost(), process.getPort(), false);
       }
+      Map<String, String> used = InterpreterProcessProvider.strings(properties);
       return new ZeppelinProcess(
               group.getId(),
               process,
               handle,
               existing,
               !request.tags().isEmpty(),
-              PropertyDiffs.between(ofSetting, InterpreterProcessProvider.strings(properties)),
+              PropertyDiffs.between(ofSetting, used),
               site,
               links::disconnect)
-          .confined(confined.orElse(false));
+          .confined(confined.orElse(false))
+          .openChannel(used);
     } catch (IOException | RuntimeException e) {
       // Zeppelin keeps the process object of a failed start, and the next start must not reuse it.
       discard(group, older);
@@ -248,11 +252,12 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   public LocalProcess adopt(ProcessEntry process, boolean lost) throws IOException {
     String group = process.getInterpreterGroupId();
 
-    former.reconnect(
-        process,
-        settings.getInterpreterEventServer().getHost(),
-        settings.getInterpreterEventServer().getPort(),
-        lost);
+    boolean hasJar =
+        former.reconnect(
+            process,
+            settings.getInterpreterEventServer().getHost(),
+            settings.getInterpreterEventServer().getPort(),
+            lost);
     if (process.getPid() == 0) {
       yarn.ifPresent(manager -> manager.expect(process.getUserName()));
     }
@@ -263,14 +268,15 @@ public final class ZeppelinProcesses implements LocalInterpreters {
             ? ProcessHandle.of(process.getPid())
             : Optional.empty();
     return new ZeppelinProcess(
-        group,
-        link,
-        handle,
-        false,
-        false,
-        RunningProcess.propertiesOf(process),
-        Optional.empty(),
-        links::disconnect);
+            group,
+            link,
+            handle,
+            false,
+            false,
+            RunningProcess.propertiesOf(process),
+            Optional.empty(),
+            links::disconnect)
+        .withJar(hasJar);
   }
 
   @Override
@@ -286,49 +292,53 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   /** See {@link LiveOutput.Request}. */
   public void resendOutput(RunningProcess process, String noteId, String paragraphId)
       throws IOException {
-    requireLoaded(links.call(process, client -> former.resendOutput(client, noteId, paragraphId)));
-  }
-
-  /** Cancels a job on a connection of its own. */
-  public Cancel cancel(RunningProcess process, JobRecord job, String className) {
-    return links.call(
-        process, to -> ParagraphSends.cancel(to, job.idInProcess(), job.session(), className));
-  }
-
-  /** See {@link ParagraphSends.Preparation}. */
-  public Optional<Reply> prepare(RemoteInterpreterService.Client client) throws TException {
-    return former.prepare(client);
-  }
-
-  /** See {@link FormerProcesses#findDeadPython}. */
-  public String findDeadPython(
-      RemoteInterpreterService.Client client, String sessionId, String className) {
-    return former.findDeadPython(client, sessionId, className);
-  }
-
-  public void replaceDeadPython(
-      RemoteInterpreterService.Client client, String sessionId, String className) {
-    former.replaceDeadPython(client, sessionId, className);
-  }
-
-  private static void requireLoaded(Map<String, String> failures) throws IOException {
-    if (!failures.isEmpty()) {
-      throw new IOException(
-          "the process cannot load the module ("
-              + failures
-              + "). Install the module under the same path on all machines");
+    if (links.call(process, ProcessRequest.resendOutput(noteId, paragraphId)::send).isEmpty()) {
+      throw new IOException("the process lacks the small jar. Restart the interpreter");
     }
   }
 
-  /** See {@link FormerProcesses#backgroundWork}. */
-  Collection<String> backgroundWork(ProcessEntry process) {
+  /** Cancels a job on a connection of its own. */
+  public Cancel cancel(RunningProcess process, JobRecord job) {
+    return links.call(process, to -> ParagraphSends.cancel(to, job.idInProcess()));
+  }
+
+  /** See {@link ProcessRequest#findDeadPython}. Also empty if the process cannot tell. */
+  public String findDeadPython(
+      RemoteInterpreterService.Client client, String sessionId, String className) {
+    return attempt(client, ProcessRequest.findDeadPython(sessionId, className)).orElse("");
+  }
+
+  /** After a failure, the next job finds the dead Python again. */
+  public void replaceDeadPython(
+      RemoteInterpreterService.Client client, String sessionId, String className) {
+    attempt(client, ProcessRequest.replaceDeadPython(sessionId, className));
+  }
+
+  private static <A> Optional<A> attempt(
+      RemoteInterpreterService.Client client, ProcessRequest<A> request) {
+    try {
+      return request.send(client);
+    } catch (TException e) {
+      LOGGER.warn("Request to a process failed: {}", e.toString());
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * See {@link ProcessRequest#backgroundWork}.
+   *
+   * @return empty if the process cannot tell
+   */
+  Optional<String> backgroundWork(ProcessEntry process) {
     String group = process.getInterpreterGroupId();
     UnownedProcess link = links.to(group, group, process.getHost(), process.getPort(), false);
-    AtomicReference<Collection<String>> work = new AtomicReference<>(List.of(NO_ANSWER));
+    AtomicReference<Optional<String>> work = new AtomicReference<>(Optional.of(NO_ANSWER));
     try {
       ProcessTermination.returns(
           "cluster-background-work",
-          () -> work.set(link.callRemoteFunction(former::backgroundWork).values()));
+          () ->
+              work.set(
+                  link.callRemoteFunction(to -> attempt(to, ProcessRequest.backgroundWork()))));
       return work.get();
     } finally {
       links.disconnect(link);

@@ -76,7 +76,7 @@ public interface JobServer {
   Optional<String> lossOfProcess(JobRecord job) throws IOException;
 
   /** Cancels a continued job if its process lives. Blocks, and starts no process. */
-  Cancel cancel(JobRecord job, String className) throws IOException;
+  Cancel cancel(JobRecord job) throws IOException;
 
   /** Asks the process of a sent job. */
   Job.Status status(JobRecord job, RemoteInterpreter interpreter) throws IOException;

@@ -97,9 +97,6 @@ public final class ParagraphJob extends JobRunner {
   /** The interpreter of a job that has to wait for another one; otherwise null. */
   private volatile Interpreter awaited;
 
-  /** Null before the start, and if the code names no interpreter. */
-  private volatile String className;
-
   private volatile StartedParagraph started;
 
   /** Null until an attempt has ended. */
@@ -192,7 +189,6 @@ public final class ParagraphJob extends JobRunner {
     Optional<Interpreter> interpreter;
     try {
       interpreter = interpreter();
-      className = interpreter.map(Interpreter::getClassName).orElse(null);
       if (list().isShown(life())) {
         interpreter.ifPresent(this::showPending);
       }
@@ -501,13 +497,12 @@ public final class ParagraphJob extends JobRunner {
     Optional<String> id = record().idInProcess();
     if (!life().wasSent()) {
       // A continued job cannot wait for its turn: the job ahead of it may wait for this one's code.
-      return id.isEmpty() || className == null ? Cancel.WANTED : server.cancel(record(), className);
+      return id.isEmpty() ? Cancel.WANTED : server.cancel(record());
     }
     RemoteInterpreter used = remote();
     Cancel reply =
         used.getOrCreateInterpreterProcess()
-            .callRemoteFunction(
-                to -> ParagraphSends.cancel(to, id, used.getSessionId(), used.getClassName()));
+            .callRemoteFunction(to -> ParagraphSends.cancel(to, id));
     if (reply != Cancel.WANTED || !isInProcess()) {
       return reply;
     }

@@ -17,11 +17,10 @@ import org.apache.zeppelin.interpreter.remote.SupplierWithIO;
  * then. A manager whose host has vanished would block a paragraph for two minutes. A timeout would
  * drop events in a short outage.
  *
- * <p>This class runs in the interpreter process. The next takeover can use the jar of another
- * release, so it calls this class through an interface of the JDK. Thread-safe.
+ * <p>This class runs in the interpreter process. Thread-safe.
  */
 @TouchesZeppelin("end the calls of a process to its lost manager")
-final class AbortableConnects implements SupplierWithIO<Object>, Runnable {
+final class AbortableConnects implements SupplierWithIO<Object> {
 
   private final SupplierWithIO<?> opener;
   private final Set<CompletableFuture<Object>> waiting = ConcurrentHashMap.newKeySet();
@@ -35,7 +34,7 @@ final class AbortableConnects implements SupplierWithIO<Object>, Runnable {
   static void install(Object eventClient) {
     Object connections = ProcessServer.CONNECTIONS.read(ProcessServer.CALLS.read(eventClient));
     Object present = ProcessServer.OPENER.read(connections);
-    if (!(present instanceof Runnable)) {
+    if (!(present instanceof AbortableConnects)) {
       ProcessServer.OPENER.write(connections, new AbortableConnects((SupplierWithIO<?>) present));
     }
   }
@@ -43,16 +42,11 @@ final class AbortableConnects implements SupplierWithIO<Object>, Runnable {
   /** Lets the present and all later connects of Zeppelin's factory of connections fail. */
   static void abort(Object connections) {
     Object present = ProcessServer.OPENER.read(connections);
-    if (present instanceof Runnable) {
-      ((Runnable) present).run();
+    if (present instanceof AbortableConnects) {
+      AbortableConnects connects = (AbortableConnects) present;
+      connects.aborted = true;
+      connects.waiting.forEach(connect -> connect.cancel(false));
     }
-  }
-
-  /** Aborts. */
-  @Override
-  public void run() {
-    aborted = true;
-    waiting.forEach(connect -> connect.cancel(false));
   }
 
   @Override

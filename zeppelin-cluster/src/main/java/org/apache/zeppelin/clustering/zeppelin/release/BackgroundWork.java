@@ -11,22 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.helium.Application;
-import org.apache.zeppelin.helium.ApplicationContext;
-import org.apache.zeppelin.helium.ApplicationException;
-import org.apache.zeppelin.resource.ResourceSet;
 
 /**
- * Reports Spark jobs and streaming queries that run without a paragraph.
- *
- * <p>This class runs in the interpreter process, as a Helium application. {@link #unload} succeeds
- * only if it is certain that there are none. It leaves nothing in the process.
+ * Reports Spark jobs and streaming queries that run without a paragraph. This class runs in the
+ * interpreter process.
  */
 @TouchesZeppelin("ask a process for work in the background")
-public final class BackgroundWork extends Application {
-
-  /** Part of the answer if there is work. */
-  public static final String ACTIVE = "Not idle: Spark has active ";
+final class BackgroundWork {
 
   private static final String QUERY = "stream execution thread for ";
   private static final String DSTREAM = "RecurringTimer - JobGenerator";
@@ -34,30 +25,14 @@ public final class BackgroundWork extends Application {
   private static final int MOST_NAMES = 20;
   private static final int MOST_NAME_CHARS = 100;
 
-  public BackgroundWork(ApplicationContext context) {
-    super(context);
-  }
+  private BackgroundWork() {}
 
-  @Override
-  public void run(ResourceSet resources) {
-    // Zeppelin would send the output of this method to a paragraph.
-  }
-
-  @Override
-  public void unload() throws ApplicationException {
-    String work;
-    try {
-      String streams = streams();
-      work =
-          !streams.isEmpty()
-              ? "streaming queries: " + streams
-              : hasJobs() ? "jobs" : hasDriver() ? "drivers" : "";
-    } catch (ReflectiveOperationException | LinkageError e) {
-      throw new ApplicationException("Spark does not tell its jobs: " + e, e);
-    }
-    if (!work.isEmpty()) {
-      throw ThrownAnswers.unlogged(new ApplicationException(ACTIVE + work));
-    }
+  /** Returns an empty text only if it is certain that there is no work. */
+  static String describe() throws ReflectiveOperationException {
+    String streams = streams();
+    return !streams.isEmpty()
+        ? "streaming queries: " + streams
+        : hasJobs() ? "jobs" : hasDriver() ? "drivers" : "";
   }
 
   /** A query has its thread also between two batches, in any session and language. */

@@ -16,11 +16,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.helium.Application;
-import org.apache.zeppelin.helium.ApplicationContext;
-import org.apache.zeppelin.helium.ApplicationException;
 import org.apache.zeppelin.interpreter.Interpreter;
-import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.interpreter.InterpreterResult;
@@ -28,22 +24,17 @@ import org.apache.zeppelin.interpreter.LazyOpenInterpreter;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResultMessage;
 import org.apache.zeppelin.interpreter.util.ProcessLauncher;
-import org.apache.zeppelin.resource.ResourceSet;
 import org.apache.zeppelin.scheduler.Scheduler;
 
 /**
  * Replaces the interpreters of one session whose Python process has ended. Zeppelin would fail all
  * their runs. Other sessions and languages keep their variables.
  *
- * <p>This class runs in the interpreter process, as a Helium application. It creates new objects,
- * because a closed IPython interpreter does not open again, and a plain one can run the code of a
- * failed paragraph later.
+ * <p>This class runs in the interpreter process. It creates new objects, because a closed IPython
+ * interpreter does not open again, and a plain one can run the code of a failed paragraph later.
  */
 @TouchesZeppelin("start Python again after it has ended")
-public final class DeadPython extends Application {
-
-  /** The id of this application ends with it if the process must only look. */
-  public static final String LOOK = "-look";
+public final class DeadPython {
 
   private static final String ENDED = "The Python process of this interpreter ";
   private static final String LOST = " Its variables are lost. The next run starts a new one.";
@@ -55,17 +46,12 @@ public final class DeadPython extends Application {
   /** The script between the JVM and an IPython kernel ends up to 5 s after the kernel. */
   private static final int KERNEL_WAIT_SECONDS = 8;
 
-  /**
-   * @param context has the session in place of a note, and the class in place of a paragraph
-   */
-  public DeadPython(ApplicationContext context) {
-    super(context);
-  }
+  private DeadPython() {}
 
   /**
    * Called on a server with the answer to a run. Blocks.
    *
-   * @param look loads this class with {@link #LOOK}, and returns the message of its unloading
+   * @param look returns the answer of {@link #find} in the process
    * @return a sentence on how Python has ended; empty if it lives
    */
   public static Optional<String> endOf(
@@ -85,8 +71,8 @@ public final class DeadPython extends Application {
         LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
         reason = look.get();
       }
-      if (reason.startsWith(ENDED)) {
-        return Optional.of(reason.replace(LOST, ""));
+      if (!reason.isEmpty()) {
+        return Optional.of(reason);
       }
     }
     return Optional.empty();
@@ -110,53 +96,40 @@ public final class DeadPython extends Application {
         && answer.getMsg().stream().anyMatch(it -> String.valueOf(it.getData()).contains(text));
   }
 
-  @Override
-  public void run(ResourceSet resources) {
-    // Zeppelin would send the output of this method to a paragraph.
-  }
-
-  /** Only the message of the exception returns to the server. */
-  @Override
-  public void unload() throws ApplicationException {
-    Optional<String> reason;
-    try {
-      InterpreterGroup group = (InterpreterGroup) ProcessServer.GROUP.call(ProcessServer.find());
-      // With the context of an earlier call, properties would have their placeholders filled in.
-      InterpreterContext.remove();
-      boolean look = context().getApplicationInstanceId().endsWith(LOOK);
-      reason = replace(group, context().getNoteId(), context().getParagraphId(), look);
-    } catch (ReflectiveOperationException | InterpreterException e) {
-      throw new ApplicationException("Cannot replace the Python interpreter: " + e, e);
-    }
-    if (reason.isPresent()) {
-      throw ThrownAnswers.unlogged(new ApplicationException(reason.get()));
-    }
-  }
-
   /**
-   * Returns the text for the user; empty if the Python of this class lives or has never started.
+   * Returns a sentence for the user; empty if the Python of this class lives or has not started.
    */
-  private static Optional<String> replace(
-      InterpreterGroup group, String sessionId, String className, boolean look)
-      throws ReflectiveOperationException, InterpreterException {
-    Optional<String> reason = Optional.empty();
-    Map<Integer, LazyOpenInterpreter> dead = new TreeMap<>();
+  static String find(InterpreterGroup group, String sessionId, String className)
+      throws IllegalAccessException {
     synchronized (group) {
-      List<Interpreter> session =
-          Optional.ofNullable(group.get(sessionId)).orElseGet(ArrayList::new);
-      for (int i = 0; i < session.size(); i++) {
-        LazyOpenInterpreter lazy = (LazyOpenInterpreter) session.get(i);
-        Optional<ProcessLauncher> ended = endedChild(lazy.getInnerInterpreter(), new HashSet<>());
-        // The server has recorded the end of this language only.
-        if (ended.isPresent() && languageOf(lazy.getClassName()).equals(languageOf(className))) {
-          dead.put(i, lazy);
-          if (lazy.isOpen() && lazy.getClassName().equals(className)) {
-            reason = ended.map(DeadPython::reason);
-          }
+      for (Interpreter each : session(group, sessionId)) {
+        LazyOpenInterpreter lazy = (LazyOpenInterpreter) each;
+        if (lazy.isOpen() && lazy.getClassName().equals(className)) {
+          return endedChild(lazy.getInnerInterpreter(), new HashSet<>())
+              .map(DeadPython::reason)
+              .orElse("");
         }
       }
-      if (look || !reason.isPresent()) {
-        return reason;
+      return "";
+    }
+  }
+
+  /** Does nothing unless {@link #find} has a sentence. */
+  static void replace(InterpreterGroup group, String sessionId, String className)
+      throws ReflectiveOperationException, InterpreterException {
+    Map<Integer, LazyOpenInterpreter> dead = new TreeMap<>();
+    synchronized (group) {
+      if (find(group, sessionId, className).isEmpty()) {
+        return;
+      }
+      List<Interpreter> session = session(group, sessionId);
+      for (int i = 0; i < session.size(); i++) {
+        LazyOpenInterpreter lazy = (LazyOpenInterpreter) session.get(i);
+        // The server has recorded the end of this language only.
+        if (languageOf(lazy.getClassName()).equals(languageOf(className))
+            && endedChild(lazy.getInnerInterpreter(), new HashSet<>()).isPresent()) {
+          dead.put(i, lazy);
+        }
       }
       for (Map.Entry<Integer, LazyOpenInterpreter> old : dead.entrySet()) {
         session.set(old.getKey(), successor(old.getValue()));
@@ -169,7 +142,10 @@ public final class DeadPython extends Application {
         old.getInnerInterpreter().close();
       }
     }
-    return reason;
+  }
+
+  private static List<Interpreter> session(InterpreterGroup group, String sessionId) {
+    return Optional.ofNullable(group.get(sessionId)).orElseGet(ArrayList::new);
   }
 
   /**
@@ -235,6 +211,6 @@ public final class DeadPython extends Application {
               ? "was killed (SIGKILL), possibly for lack of memory"
               : "has ended with exit status " + status.group(1);
     }
-    return ENDED + how + "." + LOST;
+    return ENDED + how + ".";
   }
 }

@@ -14,25 +14,16 @@ import java.nio.file.Paths;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.helium.Application;
-import org.apache.zeppelin.helium.ApplicationContext;
-import org.apache.zeppelin.helium.ApplicationException;
-import org.apache.zeppelin.resource.ResourceSet;
 
 /**
  * Reports which launch a process is, and whether the server that gets its events still works.
  *
- * <p>This class runs in the interpreter process, as a Helium application. The process asks its
- * server itself, because a clone of a cluster may have no route to the original. Zeppelin's client
- * for events has no timeout, and its Thrift classes are relocated, so this class writes the call.
- * The ids of the note and the paragraph, unless empty, replace the host and the port of that
- * server.
+ * <p>This class runs in the interpreter process. The process asks its server itself, because a
+ * clone of a cluster may have no route to the original. Zeppelin's client for events has no
+ * timeout, and its Thrift classes are relocated, so this class writes the call.
  */
 @TouchesZeppelin("ask a process for its launch and its manager")
-public final class LaunchReport extends Application {
-
-  /** The first line of the answer. The manager, the pids and the name follow. */
-  public static final String HEAD = "Report for a server of zeppelin-cluster, not an error:";
+public final class LaunchReport {
 
   /** The call to the event server, and its argument. */
   public static final String METHOD = "getResource";
@@ -50,38 +41,10 @@ public final class LaunchReport extends Application {
   private static final byte STRING = 11;
   private static final byte STOP = 0;
 
-  public LaunchReport(ApplicationContext context) {
-    super(context);
-  }
-
-  @Override
-  public void run(ResourceSet resources) {
-    // Zeppelin would send the output of this method to a paragraph.
-  }
-
-  /** Only the message of the exception returns to the server. */
-  @Override
-  public void unload() throws ApplicationException {
-    Thread server = ProcessServer.find();
-    String host = context().getNoteId();
-    String port = context().getParagraphId();
-    ApplicationException answer =
-        new ApplicationException(
-            String.join(
-                "\n",
-                HEAD,
-                manager(
-                    host.isEmpty() ? String.valueOf(ProcessServer.EVENT_HOST.read(server)) : host,
-                    port.isEmpty()
-                        ? (Integer) ProcessServer.EVENT_PORT.read(server)
-                        : Integer.valueOf(port)),
-                pids(),
-                String.valueOf(ProcessServer.NAME.read(server))));
-    throw ThrownAnswers.unlogged(answer);
-  }
+  private LaunchReport() {}
 
   /** Its own pid, and on Linux those of its ancestors. Java 8 has no ProcessHandle. */
-  private static String pids() {
+  static String pids() {
     String pid = ManagementFactory.getRuntimeMXBean().getName().split("@", 2)[0];
     StringBuilder all = new StringBuilder(pid);
     for (pid = parent(pid); !pid.equals("0"); pid = parent(pid)) {
@@ -100,8 +63,19 @@ public final class LaunchReport extends Application {
     }
   }
 
-  /** Empty if the server gives no sign. */
-  private static String manager(String host, int port) {
+  /**
+   * Returns the sign of the server that gets the events; empty if it gives none.
+   *
+   * @param host unless empty, replaces that of this server
+   * @param port likewise
+   */
+  static String manager(Thread server, String host, String port) {
+    return sign(
+        host.isEmpty() ? String.valueOf(ProcessServer.EVENT_HOST.read(server)) : host,
+        port.isEmpty() ? (Integer) ProcessServer.EVENT_PORT.read(server) : Integer.valueOf(port));
+  }
+
+  private static String sign(String host, int port) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
       socket.setSoTimeout(ANSWER_MILLIS);

@@ -10,24 +10,20 @@ import java.util.List;
 import java.util.ListIterator;
 import java.util.Map;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.helium.Application;
-import org.apache.zeppelin.helium.ApplicationContext;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterOutput;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.apache.zeppelin.interpreter.InterpreterResultMessageOutput;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterEventClient;
-import org.apache.zeppelin.resource.ResourceSet;
 
 /**
  * Sends the whole output of a running paragraph as one event, between two of its other events.
  *
- * <p>This class runs in the interpreter process, as a Helium application of that paragraph. The
- * constructor does the work. It sends nothing if the paragraph does not run.
+ * <p>This class runs in the interpreter process. It sends nothing if the paragraph does not run.
  */
 @TouchesZeppelin(ProcessServer.RESEND)
-public final class ResentOutput extends Application {
+public final class ResentOutput {
 
   /**
    * Live output keeps at least so many characters or bytes of a text, and at most twice as many.
@@ -40,18 +36,18 @@ public final class ResentOutput extends Application {
   /** An older message keeps this much when newer ones have used all room. */
   private static final int SHORT_BYTES = 1_024;
 
+  private ResentOutput() {}
+
   /**
-   * @param context has the id of the paragraph, or the address of a {@link PersonalOutput}
+   * @param address the id of the paragraph, or the address of a {@link PersonalOutput}
    * @throws InvocationTargetException with the exception of a method of Zeppelin
    */
-  public ResentOutput(ApplicationContext context) throws IOException, InvocationTargetException {
-    super(context);
-    Thread server = ProcessServer.find();
-    String address = context.getParagraphId();
+  static void send(Thread server, String noteId, String address)
+      throws IOException, InvocationTargetException {
     for (Map.Entry<Thread, InterpreterContext> each :
         InterpreterContext.getAllContexts().entrySet()) {
       InterpreterContext run = each.getValue();
-      if (context.getNoteId().equals(run.getNoteId())
+      if (noteId.equals(run.getNoteId())
           && (address.equals(run.getParagraphId()) || address.equals(PersonalOutput.address(run)))
           && runsJob(each.getKey())) {
         resend(run, address, server);
@@ -118,15 +114,5 @@ public final class ResentOutput extends Application {
       return new InterpreterResultMessage(
           message.getType(), GAP + new String(end, Charset.defaultCharset()));
     }
-  }
-
-  @Override
-  public void run(ResourceSet resources) {
-    // The constructor has done everything.
-  }
-
-  @Override
-  public void unload() {
-    // There is nothing to release.
   }
 }

@@ -67,6 +67,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.clustering.zeppelin.release.LaunchReport;
+import org.apache.zeppelin.clustering.zeppelin.release.ProcessRequest;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.display.AngularObject;
@@ -339,6 +340,7 @@ public class FormerProcessesTest {
           new RemoteInterpreterService.Client(new TBinaryProtocol(socket));
       client.init(Map.of());
       Map<String, String> properties = Map.of("zeppelin.interpreter.localRepo", "local-repo");
+      ProcessRequest.open(client, GROUP, properties);
       client.createInterpreter(GROUP, "session", Sharing.class.getName(), properties, "user");
       interpret(client, "colour=green");
 
@@ -348,7 +350,7 @@ public class FormerProcessesTest {
       serveEvents();
       assertNotEquals(formerPort, eventPort);
       for (int time = 0; time < 2; time++) {
-        former.reconnect(entry(HOST, port, 0), HOST, eventPort, true);
+        assertTrue(former.reconnect(entry(HOST, port, 0), HOST, eventPort, true));
         assertEquals("green green", interpret(client, "colour"));
         assertEquals("none", interpret(client, "unknown"));
         assertTrue(client.resourcePoolGetAll().toString().contains("colour"));
@@ -439,20 +441,28 @@ public class FormerProcessesTest {
     private int requests;
     private int jobs;
 
+    /** False to answer as a process without the small jar does. */
+    private boolean hasChannel = true;
+
     Unreliable(TSocket socket) throws TException {
       super(new TBinaryProtocol(socket));
       socket.open();
       init(Map.of());
-      createInterpreter(
-          GROUP,
-          "session",
-          Counting.class.getName(),
+      Map<String, String> properties =
           Map.of(
               "zeppelin.interpreter.localRepo",
               "local-repo",
               "zeppelin.interpreter.result.cache",
-              "3600"),
-          "user");
+              "3600");
+      ProcessRequest.open(this, GROUP, properties);
+      createInterpreter(GROUP, "session", Counting.class.getName(), properties, "user");
+    }
+
+    @Override
+    public void send_completion(
+        String session, String type, String text, int cursor, RemoteInterpreterContext context)
+        throws TException {
+      super.send_completion(hasChannel ? session : "none", type, text, cursor, context);
     }
 
     @Override
@@ -501,7 +511,7 @@ public class FormerProcessesTest {
       for (int attempt = 0; ; attempt++) {
         RemoteInterpreterContext context = context("p");
         try {
-          job.reaches(1, sends.prepare(this));
+          job.reaches(1, sends.askForIds(this));
           RemoteInterpreterResult answer =
               sends.interpret(this, "session", Counting.class.getName(), "count", context);
           assertNotEquals("Zeppelin would show nothing", "KEEP_PREVIOUS_RESULT", answer.getCode());
@@ -518,7 +528,7 @@ public class FormerProcessesTest {
   @Test
   public void aRunHappensOnceAndGetsItsOwnResultWhateverIsLostOrLate() throws Exception {
     interpreter();
-    ParagraphSends sends = new ParagraphSends(current, former::prepare);
+    ParagraphSends sends = new ParagraphSends(current);
     Unreliable client = connect();
     int runs = 0;
     for (List<Fate> fates :
@@ -562,8 +572,8 @@ public class FormerProcessesTest {
       boolean ids = each.get(0);
       // The cancel can also come from a clone of the note, whose paragraphs have the same ids.
       boolean ownCancel = each.get(1);
-      ParagraphSends sends =
-          new ParagraphSends(current, to -> ids ? former.prepare(to) : Optional.empty());
+      ParagraphSends sends = new ParagraphSends(current);
+      client.hasChannel = ids;
       ahead.send_interpret("session", type, "wait", context("ahead"));
       Await.until(
           "the process is busy", () -> user.getStatus("session", "ahead").equals("RUNNING"));
@@ -587,11 +597,13 @@ public class FormerProcessesTest {
   @Test
   public void aCancelByIdHitsOnlyItsJobWhereverThatIs() throws Exception {
     Process process = interpreter();
-    ParagraphSends sends = new ParagraphSends(current, former::prepare);
+    ParagraphSends sends = new ParagraphSends(current);
     Unreliable ahead = connect();
     Unreliable client = connect();
     Unreliable user = connect();
-    assertEquals("the process has not loaded the module", Cancel.WANTED, cancel(user, 1));
+    user.hasChannel = false;
+    assertEquals(Cancel.WANTED, cancel(user, 1));
+    user.hasChannel = true;
     assertEquals("1 {}", client.run(current, sends));
 
     assertEquals("before the arrival", Cancel.DELIVERED, cancel(user, 2));
@@ -627,10 +639,9 @@ public class FormerProcessesTest {
   public void eachJobHasItsOwnProgress() throws Exception {
     interpreter();
     String type = Counting.class.getName();
-    ParagraphSends sends = new ParagraphSends(null, former::prepare);
+    ParagraphSends sends = new ParagraphSends(null);
     List<Unreliable> clones = List.of(connect(), connect());
     Unreliable user = connect();
-    former.prepare(user);
     user.createInterpreter(
         GROUP, "other", type, Map.of("zeppelin.interpreter.localRepo", "r"), "user");
     clones.get(0).send_interpret("session", type, "progress 40", ofJob(1));
@@ -650,7 +661,6 @@ public class FormerProcessesTest {
   public void aCallOfOtherParagraphsFailsUnlessAServerConfirmsIt() throws Exception {
     interpreter();
     Unreliable client = connect();
-    former.prepare(client);
     doNothing()
         .doThrow(new InterpreterRPCException("java.io.IOException: Not existed paragraphId: q"))
         .doThrow(new InterpreterRPCException("not saved"))
@@ -689,7 +699,7 @@ public class FormerProcessesTest {
   @Test
   public void onlyTheProcessTellsThatAnInterpreterHasNotOpened() throws Exception {
     interpreter();
-    ParagraphSends sends = new ParagraphSends(current, former::prepare);
+    ParagraphSends sends = new ParagraphSends(current);
     String type = Reluctant.class.getName();
     Unreliable client = connect();
     client.createInterpreter(
@@ -698,7 +708,6 @@ public class FormerProcessesTest {
         type,
         Map.of("zeppelin.interpreter.localRepo", "r", "zeppelin.interpreter.result.cache", "3600"),
         "user");
-    former.prepare(client);
     List<Optional<String>> failures = new ArrayList<>();
     // The second job prints the error of the first.
     String printed = "";
@@ -719,7 +728,7 @@ public class FormerProcessesTest {
   @Test
   public void aJobThatPrintsZeppelinsReplyForAnUnknownJobHasItsOwnResult() throws Exception {
     interpreter();
-    ParagraphSends sends = new ParagraphSends(current, former::prepare);
+    ParagraphSends sends = new ParagraphSends(current);
     String type = Failing.class.getName();
     Unreliable client = connect();
     client.createInterpreter(
@@ -728,7 +737,6 @@ public class FormerProcessesTest {
         type,
         Map.of("zeppelin.interpreter.localRepo", "r", "zeppelin.interpreter.result.cache", "3600"),
         "user");
-    former.prepare(client);
     String printed = "Job is finished, unable to recover it";
     assertTrue(Reply.UNKNOWN.is(printed));
     client.interpret("session", type, printed, ofJob(1));
@@ -794,6 +802,10 @@ public class FormerProcessesTest {
     return client.interpret("other", type, "", context("p")).getMsg().get(0).getData();
   }
 
+  private static String findDeadPython(Unreliable client, String type) throws TException {
+    return ProcessRequest.findDeadPython("other", type).send(client).orElseThrow();
+  }
+
   private static void create(Unreliable client, String type) throws TException {
     client.createInterpreter(
         GROUP, "other", type, Map.of("zeppelin.interpreter.localRepo", "r"), "user");
@@ -810,9 +822,9 @@ public class FormerProcessesTest {
     String dead = instance(client, python);
     String spared = instance(client, other);
 
-    assertTrue(former.findDeadPython(client, "other", python).contains("has exited"));
+    assertTrue(findDeadPython(client, python).contains("has exited"));
     assertEquals(dead, instance(client, python));
-    former.replaceDeadPython(client, "other", python);
+    ProcessRequest.replaceDeadPython("other", python).send(client);
     assertNotEquals(dead, instance(client, python));
     assertEquals(spared, instance(client, other));
   }
@@ -831,7 +843,7 @@ public class FormerProcessesTest {
     queued.send_interpret("other", type, "", context("queued"));
     Await.until("the job waits", () -> user.getStatus("other", "queued").equals("PENDING"));
 
-    former.replaceDeadPython(user, "other", type);
+    ProcessRequest.replaceDeadPython("other", type).send(user);
     process.getOutputStream().write('\n');
     process.getOutputStream().flush();
     assertEquals(dead, queued.recv_interpret().getMsg().get(0).getData());
@@ -839,7 +851,7 @@ public class FormerProcessesTest {
 
   private static Cancel cancel(Unreliable user, int number) throws TException {
     JobRecord job = bound(number);
-    return ParagraphSends.cancel(user, job.idInProcess(), "session", Counting.class.getName());
+    return ParagraphSends.cancel(user, job.idInProcess());
   }
 
   private static RemoteInterpreterContext context(String paragraphId) {
@@ -851,13 +863,9 @@ public class FormerProcessesTest {
   public void withoutTheModuleAResultCountsOnlyIfTheParagraphWasSeenRunning() throws Exception {
     interpreter();
 
-    ParagraphSends sends =
-        new ParagraphSends(
-            current,
-            client -> {
-              throw new TTransportException("closed by the process");
-            });
+    ParagraphSends sends = new ParagraphSends(current);
     Unreliable client = connect();
+    client.hasChannel = false;
     assertEquals("1 {}", client.run(current, sends));
     assertTrue(client.run(current, sends, Fate.LOST).contains("result of this run is unknown"));
     client.afterBreak = TestJob::runs;
@@ -892,24 +900,26 @@ public class FormerProcessesTest {
   @Test
   public void aProcessLogsItsErrorsButNotItsAnswers() throws Exception {
     ProcessEntry process = entry(HOST, 0, interpreter().pid()).setPort(port);
-    ParagraphSends sends = new ParagraphSends(current, former::prepare);
+    ParagraphSends sends = new ParagraphSends(current);
     Unreliable client = connect();
-    assertEquals(Optional.of(Reply.TELLS_STATE), former.prepare(client));
     assertTrue(former.report(process).isPresent());
-    assertEquals("1 {}", client.run(current, sends, Fate.ONE_LATE));
+    assertEquals("1 {}", client.run(current, sends, Fate.ANSWER_LOST));
     client.afterBreak = job -> job.cancel(Cause.USER);
     assertTrue(client.run(current, sends, Fate.LOST).contains("was not run"));
     create(client, Bereaved.class.getName());
     instance(client, Bereaved.class.getName());
-    assertTrue(former.findDeadPython(client, "other", Bereaved.class.getName()).contains("exited"));
+    assertTrue(findDeadPython(client, Bereaved.class.getName()).contains("exited"));
     assertEquals("", Files.readString(log()));
 
-    assertThrows(
-        InterpreterRPCException.class, () -> client.interpret("session", "No", "", context("p")));
-    assertTrue(Files.readString(log()).contains(" ERROR "));
+    InterpreterRPCException failure =
+        assertThrows(
+            InterpreterRPCException.class,
+            () -> ProcessRequest.report(HOST, "no port").send(client));
+    assertTrue(failure.toString(), failure.getErrorMessage().contains("no port"));
+    assertTrue(Files.readString(log()).contains("no port"));
   }
 
-  /** Its manager was lost between the start and the first run. */
+  /** It lacks the small jar, and its manager was lost between the start and the first run. */
   @Test
   public void processWithoutAnInterpreterIsTakenOver() throws Exception {
     long pid = interpreter().pid();
@@ -920,7 +930,7 @@ public class FormerProcessesTest {
     }
 
     assertEquals(Optional.empty(), former.report(process));
-    former.reconnect(process, HOST, eventPort, true);
+    assertFalse(former.reconnect(process, HOST, eventPort, true));
 
     // Only a reconnected process without an interpreter names its group in events.
     former.end(process);

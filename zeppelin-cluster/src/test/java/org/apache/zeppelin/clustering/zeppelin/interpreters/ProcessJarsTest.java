@@ -2,10 +2,13 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNull;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -13,20 +16,44 @@ import org.junit.rules.TemporaryFolder;
 /** Tests which files a server lets interpreter processes load. */
 public class ProcessJarsTest {
 
+  private static final String VARIABLE = "ZEPPELIN_INTP_CLASSPATH";
+  private static final String JAR = "/lib/zeppelin-cluster.process";
+
   @Rule public final TemporaryFolder home = new TemporaryFolder();
 
   @Test
-  public void theSmallJarComesFirstInBothKindsOfInstallation() throws Exception {
+  public void theSmallJarIsFoundInBothKindsOfInstallationButNeverTheModule() throws Exception {
     Path lib = home.newFolder("lib").toPath();
-    Path module = lib.resolve("zeppelin-cluster-0.3.0.jar");
-    String shipped = "zeppelin-cluster.process";
-    assertEquals(List.of(module.toString(), shipped), ProcessJars.beside(module));
+    Path module = Files.createFile(lib.resolve("zeppelin-cluster-0.3.0.jar"));
+    assertEquals(Optional.empty(), ProcessJars.beside(module));
 
     for (Path folder : List.of(lib, home.newFolder("zeppelin-cluster", "lib").toPath())) {
       Path small = Files.createFile(folder.resolve("zeppelin-cluster.process"));
-      assertEquals(
-          List.of(small.toString(), module.toString(), shipped), ProcessJars.beside(module));
+      assertEquals(Optional.of(small), ProcessJars.beside(module));
       Files.delete(small);
     }
+    Files.createSymbolicLink(lib.resolve("zeppelin-cluster.process"), module.getFileName());
+    assertEquals(Optional.empty(), ProcessJars.beside(module));
+  }
+
+  private static String classPath(Map<String, String> setting, YarnLaunch yarn, boolean inPod) {
+    return ProcessJars.overrides(
+            setting,
+            Map.of(VARIABLE, "/server"),
+            Optional.of(Path.of(JAR)),
+            Optional.ofNullable(yarn),
+            inPod)
+        .get(VARIABLE);
+  }
+
+  @Test
+  public void theClassPathKeepsTheEntriesOfTheSiteAndNamesTheJarWhereTheProcessHasIt() {
+    assertEquals("/server:" + JAR, classPath(Map.of(), null, false));
+    assertEquals("/setting:" + JAR, classPath(Map.of(VARIABLE, "/setting"), null, false));
+    assertEquals("/server:" + JAR, classPath(Map.of(), YarnLaunch.SPARK_CLIENT, false));
+    assertEquals("zeppelin-cluster.process", classPath(Map.of(), YarnLaunch.ZEPPELIN, false));
+    assertEquals(
+        "/tmp/local-repo/zeppelin-cluster.process:" + JAR, classPath(Map.of(), null, true));
+    assertNull(classPath(Map.of(), YarnLaunch.SPARK, false));
   }
 }

@@ -55,7 +55,7 @@ public class YarnLaunchTest {
   }
 
   private static Map<String, String> files(Map<String, String> overrides) {
-    return Maps.filterKeys(overrides, name -> name.endsWith("files"));
+    return Maps.filterKeys(overrides, name -> name.endsWith("files") || name.endsWith("jars"));
   }
 
   private static String sparkTags(Map<String, String> properties, Map<String, String> environment)
@@ -111,9 +111,9 @@ public class YarnLaunchTest {
   @Test
   public void theJarTravelsBesideTheFilesOfTheSite() throws IOException {
     assertEquals(
-        Map.of("spark.files", "a.py," + JAR),
-        withJar(YarnLaunch.SPARK, Map.of("spark.files", "a.py")));
-    assertEquals(Map.of("spark.files", JAR), withJar(YarnLaunch.SPARK, Map.of("spark.files", "")));
+        Map.of("spark.jars", "a.jar," + JAR),
+        withJar(YarnLaunch.SPARK, Map.of("spark.jars", "a.jar")));
+    assertEquals(Map.of("spark.jars", JAR), withJar(YarnLaunch.SPARK, Map.of("spark.jars", "")));
     assertEquals(Map.of("zeppelin.yarn.dist.files", JAR), withJar(YarnLaunch.ZEPPELIN, Map.of()));
   }
 
@@ -124,14 +124,14 @@ public class YarnLaunchTest {
         files(
             YarnLaunch.SPARK.overrides(
                 Map.of(), SiteSettings.of(Map.of(), Map.of()), Optional.empty(), OURS, "name")));
-    assertEquals(Map.of(), withJar(YarnLaunch.SPARK, Map.of("spark.files", "hdfs://" + JAR)));
+    assertEquals(Map.of(), withJar(YarnLaunch.SPARK, Map.of("spark.jars", "hdfs://" + JAR)));
   }
 
   @Test
   public void flinkKeepsTheTagsAndFilesOfItsConfiguration() throws IOException {
     Files.writeString(
         spark.newFolder("conf").toPath().resolve("flink-conf.yaml"),
-        "yarn.tags: site # ours\nyarn.ship-files: /a;/b\n");
+        "yarn.tags: site # ours\nyarn.ship-files: /a;/b\npipeline.classpaths: file:/c\n");
     Map<String, String> setting =
         Map.of(
             "FLINK_HOME", spark.getRoot().toString(), "flink.execution.mode", "yarn-application");
@@ -141,6 +141,8 @@ public class YarnLaunchTest {
             "site,a,b",
             "yarn.ship-files",
             "/a;/b;" + JAR,
+            "pipeline.classpaths",
+            "file:/c;file:zeppelin-cluster.process",
             YarnLaunch.PROCESS_NAME,
             "name"),
         overrides(of(FLINK, setting).orElseThrow(), setting, Map.of()));
@@ -190,15 +192,15 @@ public class YarnLaunchTest {
     assertEquals("setting,a,b", sparkTags(setting, server));
   }
 
-  /** The option replaces spark.files, but Spark adds it to spark.yarn.dist.files. */
+  /** The option replaces spark.jars, but Spark adds it to spark.yarn.dist.jars. */
   @Test
-  public void theJarTravelsBesideTheOptionFiles() throws IOException {
-    String dist = "spark.yarn.dist.files";
-    assertEquals(Map.of(dist, JAR), withJar(YarnLaunch.SPARK, Map.of(OPTIONS, "--files a.py")));
+  public void theJarTravelsBesideTheOptionJars() throws IOException {
+    String dist = "spark.yarn.dist.jars";
+    assertEquals(Map.of(dist, JAR), withJar(YarnLaunch.SPARK, Map.of(OPTIONS, "--jars a.jar")));
     assertEquals(
-        Map.of(dist, "b.py," + JAR),
-        withJar(YarnLaunch.SPARK, Map.of(OPTIONS, "--files=a.py --conf " + dist + "=b.py")));
-    assertEquals(Map.of(), withJar(YarnLaunch.SPARK, Map.of(OPTIONS, "--files a.py," + JAR)));
+        Map.of(dist, "b.jar," + JAR),
+        withJar(YarnLaunch.SPARK, Map.of(OPTIONS, "--jars=a.jar --conf " + dist + "=b.jar")));
+    assertEquals(Map.of(), withJar(YarnLaunch.SPARK, Map.of(OPTIONS, "--jars a.jar," + JAR)));
     assertEquals(Map.of(), withJar(YarnLaunch.SPARK, Map.of(dist, JAR)));
   }
 
@@ -261,6 +263,8 @@ public class YarnLaunchTest {
     Files.writeString(file, "yarn.ship-files: [/a]");
     assertEquals("none", shortcoming("yarn", "FLINK_CONF_DIR", conf));
     assertTrue(shortcoming("yarn-application", "FLINK_CONF_DIR", conf).contains("no small jar"));
+    Files.writeString(file, "pipeline.classpaths: [file:/a]");
+    assertTrue(shortcoming("yarn-application", "FLINK_CONF_DIR", conf).contains("classpaths"));
   }
 
   @Test

@@ -686,7 +686,7 @@ public class JobsTest {
     start("ann", "p", "code", null);
     changeOwner();
     when(server.isSilent("group")).thenReturn(true);
-    when(server.cancel(any(), any())).thenReturn(Cancel.WANTED);
+    when(server.cancel(any())).thenReturn(Cancel.WANTED);
     jobs.cancel(note.getParagraph("p"), () -> {});
     verify(server).save(note);
 
@@ -714,7 +714,7 @@ public class JobsTest {
   @Test
   public void theCancelOfASentStepHoldsOnTheNextOwner() throws Exception {
     when(server.isSilent("group")).thenReturn(true);
-    when(server.cancel(any(), any())).thenReturn(Cancel.WANTED);
+    when(server.cancel(any())).thenReturn(Cancel.WANTED);
     ParagraphJob former = step("p", true);
     jobs.cancel(former.shown(), () -> {});
     verify(server).save(note);

@@ -23,7 +23,6 @@ import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.display.AngularObjectRegistry;
-import org.apache.zeppelin.helium.ApplicationContext;
 import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterEventClient;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterServer;
@@ -51,12 +50,12 @@ public class ReconnectedProcessTest {
     server.start();
     TestNodes.await("the server", server::isRunning);
     try {
-      for (String cause : List.of("", ReconnectedProcess.LOST, ReconnectedProcess.LOST, "")) {
+      for (boolean lost : List.of(false, true, true, false)) {
         try (ServerSocket manager = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"))) {
           server.reconnect("127.0.0.1", manager.getLocalPort());
           clients.add((RemoteInterpreterEventClient) ProcessServer.CLIENT.call(server));
           for (int repeated = 0; repeated < 2; repeated++) {
-            new ReconnectedProcess(new ApplicationContext("", cause, "", null, null)).unload();
+            ReconnectedProcess.complete(server, lost);
             clients.forEach(client -> assertEquals(manager.getLocalPort(), calledPort(client)));
           }
         }
@@ -156,8 +155,7 @@ public class ReconnectedProcessTest {
 
   private static void takeOver(RemoteInterpreterServer server, int port) throws Exception {
     server.reconnect("127.0.0.1", port);
-    new ReconnectedProcess(new ApplicationContext("", ReconnectedProcess.LOST, "", null, null))
-        .unload();
+    ReconnectedProcess.complete(server, true);
   }
 
   private static int calledPort(RemoteInterpreterEventClient client) {
