@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.common.Message;
-import org.apache.zeppelin.helium.Helium;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -175,9 +174,10 @@ public interface Cluster {
   /**
    * Called when Zeppelin has read its Helium packages.
    *
+   * @param helium Zeppelin's object, whose class not all releases have
    * @param configuration the text of helium.json
    */
-  void heliumMade(Helium helium, String configuration);
+  void heliumMade(Object helium, String configuration);
 
   /**
    * Called when Zeppelin has saved its Helium packages, after a change by a user or by the module.

@@ -808,16 +808,19 @@ public final class Hooks {
   private static void helium(List<Hook> hooks) {
     hooks.add(
         Hook.forPurpose("know the Helium packages of this server")
+            .whereThere()
             .in("helium.Helium")
             .method(Hook.CONSTRUCTOR)
             .advice("HeliumHooks$Made"));
     hooks.add(
         Hook.forPurpose("keep an outside edit of helium.json")
+            .whereThere()
             .in("helium.Helium")
             .method("saveConfig", new String[0])
             .advice("HeliumHooks$Write"));
     hooks.add(
         Hook.forPurpose("change Helium packages on every server")
+            .whereThere()
             .in("helium.Helium")
             .method("saveConfig", new String[0])
             .advice("HeliumHooks$Saved"));

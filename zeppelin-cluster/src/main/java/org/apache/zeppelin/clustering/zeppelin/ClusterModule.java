@@ -37,7 +37,6 @@ import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.common.Message;
-import org.apache.zeppelin.helium.Helium;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -395,7 +394,7 @@ public final class ClusterModule implements Cluster {
   }
 
   @Override
-  public void heliumMade(Helium made, String configuration) {
+  public void heliumMade(Object made, String configuration) {
     try {
       gateways.helium.made(made, configuration);
     } catch (IOException e) {

@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.LocalPlace;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.install.OutsideEdits;
+import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
@@ -39,8 +40,11 @@ final class ConfigurationCopy {
    * @throws IllegalStateException if the server must not start, with the remedy
    */
   void keepLocal(boolean first) {
-    watchHelium();
-    List<Path> files = new ArrayList<>(List.of(Path.of(configuration.getHeliumConfPath())));
+    List<Path> files = new ArrayList<>();
+    if (packagesFile().isPresent()) {
+      watchHelium();
+      files.add(packagesFile().get());
+    }
     // With another storage, files with these names are out of date.
     if (isLocal()) {
       files.add(Path.of(configuration.getInterpreterSettingPath(true)));
@@ -82,11 +86,15 @@ final class ConfigurationCopy {
     return services.edits();
   }
 
+  private Optional<Path> packagesFile() {
+    return Releases.present().packagesFile(configuration);
+  }
+
   OutsideEdits.Watched watchHelium() {
     return edits()
         .watch(
             new LocalPlace(),
-            LocalPlace.real(configuration.getHeliumConfPath()),
+            LocalPlace.real(packagesFile().orElseThrow().toString()),
             "Change packages on Zeppelin's page Helium.");
   }
 

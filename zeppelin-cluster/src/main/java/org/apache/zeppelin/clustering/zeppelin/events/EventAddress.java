@@ -5,10 +5,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.zeppelin.release.EventFields;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalOutput;
-import org.apache.zeppelin.interpreter.thrift.AppOutputAppendEvent;
-import org.apache.zeppelin.interpreter.thrift.AppOutputUpdateEvent;
-import org.apache.zeppelin.interpreter.thrift.AppStatusUpdateEvent;
 import org.apache.zeppelin.interpreter.thrift.OutputAppendEvent;
 import org.apache.zeppelin.interpreter.thrift.OutputUpdateAllEvent;
 import org.apache.zeppelin.interpreter.thrift.OutputUpdateEvent;
@@ -48,14 +46,10 @@ final class EventAddress {
         OutputUpdateAllEvent all = (OutputUpdateAllEvent) arguments[0];
         return of(all.getNoteId(), all.getParagraphId());
       case "appendAppOutput":
-        AppOutputAppendEvent appAppend = (AppOutputAppendEvent) arguments[0];
-        return of(appAppend.getNoteId(), appAppend.getParagraphId());
       case "updateAppOutput":
-        AppOutputUpdateEvent appUpdate = (AppOutputUpdateEvent) arguments[0];
-        return of(appUpdate.getNoteId(), appUpdate.getParagraphId());
       case "updateAppStatus":
-        AppStatusUpdateEvent appStatus = (AppStatusUpdateEvent) arguments[0];
-        return of(appStatus.getNoteId(), appStatus.getParagraphId());
+        return EventFields.text(arguments[0], "noteId")
+            .flatMap(note -> of(note, EventFields.text(arguments[0], "paragraphId").orElse(null)));
       case "runParagraphs":
         RunParagraphsEvent run = (RunParagraphsEvent) arguments[0];
         return of(run.getNoteId(), run.getCurParagraphId());

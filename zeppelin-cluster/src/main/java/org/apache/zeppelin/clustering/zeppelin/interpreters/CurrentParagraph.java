@@ -10,6 +10,7 @@ import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.WaitListener;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
 import org.apache.zeppelin.clustering.jobs.JobRunner;
+import org.apache.zeppelin.clustering.zeppelin.release.OutputListeners;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
@@ -197,8 +198,13 @@ public final class CurrentParagraph {
                       InterpreterResult.Code.SUCCESS, InterpreterResult.Type.TEXT, line + "\n"));
               return;
             }
-            output.onOutputUpdated(
-                p.getNote().getId(), p.getId(), 0, InterpreterResult.Type.TEXT, line + "\n");
+            OutputListeners.update(
+                output,
+                p.getNote().getId(),
+                p.getId(),
+                0,
+                InterpreterResult.Type.TEXT,
+                line + "\n");
             // Also for browsers that open the note, and REST calls, during the wait.
             output.checkpointOutput(p.getNote().getId(), p.getId());
           });

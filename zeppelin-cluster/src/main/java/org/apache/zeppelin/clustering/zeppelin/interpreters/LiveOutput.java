@@ -31,6 +31,8 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
 import org.apache.zeppelin.clustering.zeppelin.browsers.PersonalPages;
+import org.apache.zeppelin.clustering.zeppelin.release.EventFields;
+import org.apache.zeppelin.clustering.zeppelin.release.OutputListeners;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalOutput;
 import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
 import org.apache.zeppelin.common.Message;
@@ -164,6 +166,10 @@ public final class LiveOutput implements MetadataListener {
     }
   }
 
+  private static boolean isOfApplication(Object event) {
+    return EventFields.text(event, "appId").isPresent();
+  }
+
   /**
    * Handles an event of a process that was accepted.
    *
@@ -171,7 +177,7 @@ public final class LiveOutput implements MetadataListener {
    * @return false if Zeppelin must handle the event
    */
   public boolean handle(Object event, String receiver) {
-    if (event instanceof OutputAppendEvent && !((OutputAppendEvent) event).isSetAppId()) {
+    if (event instanceof OutputAppendEvent && !isOfApplication(event)) {
       OutputAppendEvent append = (OutputAppendEvent) event;
       if (isUnaddressed(append.getNoteId(), append.getParagraphId())
           || isLate(append.getNoteId(), append.getParagraphId(), receiver)) {
@@ -185,7 +191,7 @@ public final class LiveOutput implements MetadataListener {
       stream.sendSoon();
       return true;
     }
-    if (event instanceof OutputUpdateEvent && !((OutputUpdateEvent) event).isSetAppId()) {
+    if (event instanceof OutputUpdateEvent && !isOfApplication(event)) {
       OutputUpdateEvent update = (OutputUpdateEvent) event;
       if (isUnaddressed(update.getNoteId(), update.getParagraphId())
           || isLate(update.getNoteId(), update.getParagraphId(), receiver)) {
@@ -444,8 +450,8 @@ public final class LiveOutput implements MetadataListener {
       }
       show(
           to ->
-              to.onOutputUpdated(
-                  noteId, paragraphId, index, InterpreterResult.Type.valueOf(type), text));
+              OutputListeners.update(
+                  to, noteId, paragraphId, index, InterpreterResult.Type.valueOf(type), text));
     }
 
     @Override
@@ -454,12 +460,12 @@ public final class LiveOutput implements MetadataListener {
         showViewer(part(Message.OP.PARAGRAPH_APPEND_OUTPUT, index, text));
         return;
       }
-      show(to -> to.onOutputAppend(noteId, paragraphId, index, text));
+      show(to -> OutputListeners.append(to, noteId, paragraphId, index, text));
     }
 
     @Override
     public void clear() {
-      show(to -> to.onOutputClear(noteId, paragraphId));
+      show(to -> OutputListeners.clear(to, noteId, paragraphId, viewer));
     }
 
     private Message part(Message.OP op, int index, String text) {

@@ -33,7 +33,6 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.jupyter.JupyterUtil;
-import org.apache.zeppelin.notebook.ApplicationState;
 import org.apache.zeppelin.scheduler.Job;
 
 /**
@@ -60,6 +59,15 @@ final class NoteText {
   final List<String> warnings;
   private final String text;
 
+  /** Those of Zeppelin's class, which not all releases have. */
+  private enum ApplicationStatus {
+    LOADING,
+    LOADED,
+    UNLOADING,
+    UNLOADED,
+    ERROR
+  }
+
   NoteText(String file) {
     text = withoutTrailingCommas(file);
     JsonObject top = object(text);
@@ -85,7 +93,7 @@ final class NoteText {
           .forEach(field -> paragraph.addProperty(field, date(paragraph.get(field).getAsString())));
       constant(paragraph, "status", Job.Status.values());
       objects(paragraph.get("apps"))
-          .forEach(app -> constant(app, "status", ApplicationState.Status.values()));
+          .forEach(app -> constant(app, "status", ApplicationStatus.values()));
       for (JsonObject results : objects(paragraph.get("results"))) {
         constant(results, "code", InterpreterResult.Code.values());
         objects(results.get("msg"))

@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteUse;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
+import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -442,7 +443,7 @@ public final class ZeppelinNotes implements LocalNotes {
         && Objects.toString(note.getConfig().get("cron"), "").isBlank()
         && !NoteState.hasAngularVariables(note)
         && IntStream.range(0, note.getParagraphCount())
-            .allMatch(i -> note.getParagraph(i).getAllApplicationStates().isEmpty());
+            .noneMatch(i -> SharedParagraphs.hasApplications(note.getParagraph(i)));
   }
 
   private void logUnread(String noteId, IOException reason) {

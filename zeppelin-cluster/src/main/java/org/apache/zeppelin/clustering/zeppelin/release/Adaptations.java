@@ -100,6 +100,36 @@ final class Adaptations {
           "validateUpdatedProperties",
           "java.util.Properties");
 
+  static final String TO_SHOW = "show the output of a running paragraph";
+  private static final String LISTENER = REMOTE + "Listener";
+  private static final String TYPE = "org.apache.zeppelin.interpreter.InterpreterResult$Type";
+  static final NamedMember APPEND_FOR_USER =
+      new NamedMember(
+          TO_SHOW, LISTENER, "onParagraphOutputAppend", STRING, STRING, "int", STRING, STRING);
+  static final NamedMember UPDATE_FOR_USER =
+      new NamedMember(
+          TO_SHOW,
+          LISTENER,
+          "onParagraphOutputUpdated",
+          STRING,
+          STRING,
+          "int",
+          STRING,
+          TYPE,
+          STRING);
+  static final NamedMember CLEAR_FOR_USER =
+      new NamedMember(TO_SHOW, LISTENER, "onParagraphOutputClear", STRING, STRING, STRING);
+  static final NamedMember APPEND =
+      new NamedMember(TO_SHOW, LISTENER, "onOutputAppend", STRING, STRING, "int", STRING);
+  static final NamedMember UPDATE =
+      new NamedMember(TO_SHOW, LISTENER, "onOutputUpdated", STRING, STRING, "int", TYPE, STRING);
+  static final NamedMember CLEAR =
+      new NamedMember(TO_SHOW, LISTENER, "onOutputClear", STRING, STRING);
+
+  /** Until 0.12.1; it has no newer form. */
+  static final NamedMember PACKAGES_FILE =
+      new NamedMember("replicate Helium's packages", CONFIGURATION, "getHeliumConfPath");
+
   private static final String TO_CONNECT = "let browsers of other servers use this server's notes";
   private static final String SOCKET = "org.apache.zeppelin.socket.NotebookSocket";
   static final NamedMember JAKARTA_SOCKET =
@@ -123,6 +153,8 @@ final class Adaptations {
   private static final NamedMember JETTY_SOCKET = NamedMember.own(HERE + "RemoteBrowserSocket010");
   private static final NamedMember UNCACHED = NamedMember.own(HERE + "UncachedNotes");
   private static final NamedMember REPOSITORIES = NamedMember.own(HERE + "RepositoryProperties");
+  private static final NamedMember PACKAGES =
+      NamedMember.own(OWN + "zeppelin.settings.ZeppelinHelium");
 
   /** These classes of the module link only against some builds. */
   static final List<NamedMember> OWN_CLASSES =
@@ -133,7 +165,8 @@ final class Adaptations {
           JAVAX_HANDLER,
           JETTY_SOCKET,
           UNCACHED,
-          REPOSITORIES);
+          REPOSITORIES,
+          PACKAGES);
 
   static final List<Adaptation> ALL =
       List.of(
@@ -160,6 +193,8 @@ final class Adaptations {
               .or(JETTY_SESSION, JETTY_SOCKET, JAVAX_FILTER, JAVAX_HANDLER),
           // After 0.12.1
           Adaptation.of(ADD_TO_TREE, TREE).or(ADD_INFO).or(ADD_NOTE),
+          Adaptation.of(APPEND_FOR_USER, UPDATE_FOR_USER, CLEAR_FOR_USER).or(APPEND, UPDATE, CLEAR),
+          Adaptation.of(PACKAGES_FILE, PACKAGES).or(),
           Adaptation.of(QUERY_READABLE).or(QUERY));
 
   private Adaptations() {}

@@ -176,7 +176,10 @@ public final class NamedMember {
     Class<?>[] types = new Class<?>[parameters.size()];
     for (int i = 0; i < types.length; i++) {
       String parameter = parameters.get(i);
-      types[i] = parameter.equals("boolean") ? boolean.class : Class.forName(parameter);
+      types[i] =
+          parameter.equals("boolean")
+              ? boolean.class
+              : parameter.equals("int") ? int.class : Class.forName(parameter);
     }
     return types;
   }

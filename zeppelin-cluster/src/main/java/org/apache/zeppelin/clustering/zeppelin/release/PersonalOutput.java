@@ -30,14 +30,12 @@ public final class PersonalOutput implements InterpreterOutputListener {
   private static final Logger LOGGER = LoggerFactory.getLogger(PersonalOutput.class);
   private static final char SEPARATOR = '\0';
 
-  private final RemoteInterpreterEventClient events;
+  private final OutputEvents events;
   private final String noteId;
-  private final String address;
 
-  private PersonalOutput(RemoteInterpreterEventClient events, InterpreterContext job) {
-    this.events = events;
+  private PersonalOutput(RemoteInterpreterEventClient client, InterpreterContext job) {
     this.noteId = job.getNoteId();
-    this.address = address(job);
+    this.events = new OutputEvents(client, noteId, address(job));
   }
 
   /** Replaces Zeppelin's listener, before the job begins. */
@@ -71,7 +69,7 @@ public final class PersonalOutput implements InterpreterOutputListener {
   @Override
   public void onUpdateAll(InterpreterOutput out) {
     try {
-      events.onInterpreterOutputUpdateAll(noteId, address, out.toInterpreterResultMessage());
+      events.replace(out.toInterpreterResultMessage());
     } catch (IOException e) {
       LOGGER.warn("Output not sent note={}", noteId, e);
     }
@@ -79,14 +77,13 @@ public final class PersonalOutput implements InterpreterOutputListener {
 
   @Override
   public void onAppend(int index, InterpreterResultMessageOutput out, byte[] line) {
-    events.onInterpreterOutputAppend(noteId, address, index, text(line));
+    events.append(index, text(line));
   }
 
   @Override
   public void onUpdate(int index, InterpreterResultMessageOutput out) {
     try {
-      events.onInterpreterOutputUpdate(
-          noteId, address, index, out.getType(), text(out.toByteArray()));
+      events.update(index, out.getType(), text(out.toByteArray()));
     } catch (IOException e) {
       LOGGER.warn("Output not sent note={}", noteId, e);
     }

@@ -70,8 +70,9 @@ public final class ResentOutput {
       InterpreterResultMessageOutput current = out.getCurrentOutput();
       Object ofCurrent = current == null ? ofAll : ProcessServer.PARTS.read(current);
       synchronized (ofCurrent) {
-        ((RemoteInterpreterEventClient) ProcessServer.CLIENT.call(server))
-            .onInterpreterOutputUpdateAll(run.getNoteId(), address, messages(out));
+        Object client = ProcessServer.CLIENT.call(server);
+        new OutputEvents((RemoteInterpreterEventClient) client, run.getNoteId(), address)
+            .replace(messages(out));
       }
     }
   }

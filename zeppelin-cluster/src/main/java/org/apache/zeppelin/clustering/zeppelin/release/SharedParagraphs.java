@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -87,7 +88,7 @@ public final class SharedParagraphs {
 
   /**
    * Returns the note, or for a personalised one a copy without the stored state of processes:
-   * angular variables and the output of Helium applications. Pages get these in other messages.
+   * angular variables and the output of applications. Pages get these in other messages.
    */
   public static Note forReaders(Note note) {
     if (!note.isPersonalizedMode()) {
@@ -107,12 +108,20 @@ public final class SharedParagraphs {
         .orElse(json);
   }
 
+  /** True if the paragraph has the state of an application that shows its result. */
+  public static boolean hasApplications(Paragraph paragraph) {
+    Iterable<?> states = (Iterable<?>) Members.APPLICATIONS.read(paragraph);
+    return states != null && states.iterator().hasNext();
+  }
+
   private static Paragraph withoutApplications(Paragraph paragraph) {
-    if (paragraph.getAllApplicationStates().isEmpty()) {
+    if (!hasApplications(paragraph)) {
       return paragraph;
     }
     Paragraph copy = ShallowCopies.of(paragraph);
-    Members.APPLICATIONS.write(copy, new ArrayList<>());
+    // After 0.12.1, the field only keeps the JSON of earlier releases, and may be null.
+    Members.APPLICATIONS.write(
+        copy, Members.APPLICATIONS.read(copy) instanceof List ? new ArrayList<>() : null);
     return copy;
   }
 }

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,17 @@ public final class ZeppelinRelease {
       return (ZeppelinConfiguration) Adaptations.LOAD.or(Adaptations.CREATE).call(null);
     } catch (InvocationTargetException e) {
       throw new StartRefusedException("Zeppelin's settings cannot be read: " + e.getCause());
+    }
+  }
+
+  /** The file with the enabled packages; empty if this Zeppelin has no such packages. */
+  public Optional<Path> packagesFile(ZeppelinConfiguration configuration) {
+    try {
+      return Adaptations.PACKAGES_FILE.exists()
+          ? Optional.of(Path.of((String) Adaptations.PACKAGES_FILE.call(configuration)))
+          : Optional.empty();
+    } catch (InvocationTargetException e) {
+      throw new IllegalStateException("Zeppelin's settings cannot be read", e.getCause());
     }
   }
 

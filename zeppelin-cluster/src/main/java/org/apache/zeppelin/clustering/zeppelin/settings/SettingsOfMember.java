@@ -30,7 +30,10 @@ public final class SettingsOfMember implements AutoCloseable {
   private final ZeppelinSettings local;
   private final ZeppelinHelium helium;
   private final SharedSettings shared;
-  private final SharedSettings packages;
+
+  /** Empty if this Zeppelin has no Helium. The metadata then keeps its record as it is. */
+  private final Optional<SharedSettings> packages;
+
   private final SettingGateway gateway;
 
   public SettingsOfMember(
@@ -41,15 +44,16 @@ public final class SettingsOfMember implements AutoCloseable {
       ZeppelinRelease zeppelin,
       ZeppelinHelium helium) {
     this.helium = helium;
-    helium.read(Path.of(services.settings().zeppelin().getHeliumConfPath()));
+    Optional<Path> file = zeppelin.packagesFile(services.settings().zeppelin());
+    file.ifPresent(helium::read);
     this.local = new ZeppelinSettings(settings, groups, zeppelin, older::stopOwn);
     this.shared = share(services, local, "interpreter.json");
 
-    this.packages = share(services, helium, "helium.json");
+    this.packages = file.map(any -> share(services, helium, "helium.json"));
     Map<SettingKey, Optional<String>> restored =
         RestoredSettings.read(Path.of(services.settings().zeppelin().getConfigFSDir(true)));
     shared.restore(restored);
-    packages.restore(restored);
+    packages.ifPresent(each -> each.restore(restored));
     this.gateway = new SettingGateway(shared, settings, older);
   }
 
@@ -65,7 +69,7 @@ public final class SettingsOfMember implements AutoCloseable {
 
   public void start() {
     shared.start();
-    packages.start();
+    packages.ifPresent(SharedSettings::start);
   }
 
   /**
@@ -86,8 +90,9 @@ public final class SettingsOfMember implements AutoCloseable {
    */
   public void changeHelium(String json) throws IOException {
     try {
-      boolean first = packages.version(SettingKey.HELIUM, 0) == 0;
-      packages.change(first ? SettingChange.CREATE : SettingChange.EDIT, SettingKey.HELIUM, json);
+      SharedSettings all = packages.orElseThrow();
+      boolean first = all.version(SettingKey.HELIUM, 0) == 0;
+      all.change(first ? SettingChange.CREATE : SettingChange.EDIT, SettingKey.HELIUM, json);
     } catch (IOException e) {
       helium.restore();
       throw e;
@@ -105,7 +110,7 @@ public final class SettingsOfMember implements AutoCloseable {
    */
   public void installed() {
     shared.compareAgain();
-    packages.compareAgain();
+    packages.ifPresent(SharedSettings::compareAgain);
   }
 
   /** A sentence for each saved property that does not have the effect that it seems to have. */
@@ -120,6 +125,6 @@ public final class SettingsOfMember implements AutoCloseable {
   @Override
   public void close() {
     shared.close();
-    packages.close();
+    packages.ifPresent(SharedSettings::close);
   }
 }

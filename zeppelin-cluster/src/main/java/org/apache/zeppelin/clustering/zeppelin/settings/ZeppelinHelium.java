@@ -63,10 +63,10 @@ public final class ZeppelinHelium implements LocalSettings {
    *
    * @throws IOException when the cluster's configuration cannot be applied
    */
-  public void made(Helium made, String json) throws IOException {
+  public void made(Object made, String json) throws IOException {
     mine = json;
     initial = json;
-    helium = made;
+    helium = (Helium) made;
     if (committed != null) {
       follow(committed);
     }
