@@ -70,6 +70,10 @@ public class UpgradeIT {
       assertProcessKept(pid);
       assertNotEquals(warmPid, bob.run(1, "%warm pid").success());
       assertFalse(ann.statusOfProcess("warm").get("warm").getAsBoolean());
+      String status =
+          ann.awaitText(
+              "the process of the last release", () -> status(cluster), "without the small jar");
+      assertTrue(status, status.contains("convenient): used-shared_process\n"));
       String reason = ann.run(2, "%idle get missing").afresh;
       assertTrue(reason, reason.contains("without use"));
       useReleasedCommandLine(cluster);
@@ -107,10 +111,21 @@ public class UpgradeIT {
     }
   }
 
-  private void useReleasedCommandLine(RealCluster cluster) throws Exception {
+  private String login() throws IOException {
     // Only the owner can read a temporary file.
     Path login = Files.createTempFile(folder.getRoot().toPath(), "login", "");
-    Files.writeString(login, "ann:spring");
+    return Files.writeString(login, "ann:spring").toString();
+  }
+
+  private String status(RealCluster cluster) throws Exception {
+    return new Printed(
+            System.getProperty("cluster.jar"),
+            List.of("--url", cluster.url(1), "--login", login()),
+            "status")
+        .out;
+  }
+
+  private void useReleasedCommandLine(RealCluster cluster) throws Exception {
     String jar = Released.jar(Released.LAST);
     Map<List<String>, String> expected =
         Map.of(
@@ -121,7 +136,7 @@ public class UpgradeIT {
     for (Map.Entry<List<String>, String> each : expected.entrySet()) {
       List<String> command = CommandLine.command(each.getKey().toArray(new String[0]));
       command.set(command.indexOf("-jar") + 1, jar);
-      command.addAll(List.of("--url", cluster.url(1), "--login", login.toString()));
+      command.addAll(List.of("--url", cluster.url(1), "--login", login()));
       String output = cluster.execute(command);
       assertTrue(output, output.contains(each.getValue()));
     }

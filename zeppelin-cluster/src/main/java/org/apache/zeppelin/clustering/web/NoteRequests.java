@@ -24,6 +24,7 @@ public final class NoteRequests {
   private static final Set<String> ABOUT_NO_NOTE =
       Set.of("import", "search", "jobmanager", "capabilities", "getByPath", "");
   private static final String JOBS_SINCE = "notebook/jobmanager/{lastUpdateUnixtime}";
+  private static final String LOCAL_PROCESSES = "interpreter/status";
   private static final Set<String> NOTE_SECOND = Set.of("export", "job", "run", "cron");
   private static final Set<String> OWNERS_THIRD = Set.of("permissions", "rename");
   private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
@@ -55,15 +56,18 @@ public final class NoteRequests {
   }
 
   /**
-   * Returns false for a route below {@code notebook} that could name a note where {@link #noteId}
-   * does not look for it.
+   * Returns false for a route that could name a note where {@link #noteId} does not look for it,
+   * and for one that would list the processes of only one server.
    *
    * @param route as Zeppelin declares it, such as {@code /notebook/job/{noteId}}
    */
   public static boolean supports(String route) {
     String[] parts = parts(route);
-    return !parts[0].equals(NOTEBOOK)
-        || parts.length == 1
+    if (!parts[0].equals(NOTEBOOK)) {
+      return !String.join("/", parts).equals(LOCAL_PROCESSES)
+          && (!route.contains("{noteId}") || byPath(parts).isPresent());
+    }
+    return parts.length == 1
         || (parts.length == 2 && ABOUT_NO_NOTE.contains(parts[1]))
         || String.join("/", parts).equals(JOBS_SINCE)
         || byPath(parts).equals(Optional.of("{noteId}"));

@@ -23,6 +23,14 @@ public class NoteRequestsTest {
   }
 
   @Test
+  public void routesWithTheStateOfOneServerAreNotSupported() {
+    assertFalse(NoteRequests.supports("/notes/{noteId}/conversations/"));
+    assertFalse(NoteRequests.supports("/interpreter/status/"));
+    assertTrue(NoteRequests.supports("/helium/suggest/{noteId}/{paragraphId}"));
+    assertTrue(NoteRequests.supports("/configurations/client"));
+  }
+
+  @Test
   public void theNoteIdIsFoundInThePath() {
     for (String path :
         List.of(

@@ -77,7 +77,7 @@ final class Operation {
 
   /** True if the answer has content of the note, and nothing is committed. */
   boolean showsNote() {
-    return right == READ && routing != Routing.VIEWED;
+    return right == READ && (routing != Routing.VIEWED || name.equals("GET_PARAGRAPH"));
   }
 
   private static Map<String, Operation> table() {
@@ -122,7 +122,7 @@ final class Operation {
         "SAVE_INTERPRETER_BINDINGS",
         "SAVE_NOTE_FORMS",
         "REMOVE_NOTE_FORMS");
-    put(table, Routing.VIEWED, READ, Change.NOTHING, "EDITOR_SETTING");
+    put(table, Routing.VIEWED, READ, Change.NOTHING, "EDITOR_SETTING", "GET_PARAGRAPH");
     put(table, Routing.VIEWED, READ, Change.NEW_NOTE, "CLONE_NOTE");
     put(table, Routing.VIEWED, RUN, Change.RUN, "RUN_PARAGRAPH", "CANCEL_PARAGRAPH");
     put(table, Routing.VIEWED, RUN, Change.NOTE, "PARAGRAPH_EXECUTED_BY_SPELL");

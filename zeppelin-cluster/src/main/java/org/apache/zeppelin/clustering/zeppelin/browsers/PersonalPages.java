@@ -23,8 +23,10 @@ public final class PersonalPages {
 
   private static final Set<OP> VARIABLES =
       EnumSet.of(OP.ANGULAR_OBJECT_UPDATE, OP.ANGULAR_OBJECT_REMOVE);
-  private static final Set<OP> APPLICATIONS =
-      EnumSet.of(OP.APP_APPEND_OUTPUT, OP.APP_UPDATE_OUTPUT, OP.APP_LOAD, OP.APP_STATUS_CHANGE);
+
+  /** By name, because not all releases have them. */
+  private static final Set<String> APPLICATIONS =
+      Set.of("APP_APPEND_OUTPUT", "APP_UPDATE_OUTPUT", "APP_LOAD", "APP_STATUS_CHANGE");
 
   private PersonalPages() {}
 
@@ -43,7 +45,7 @@ public final class PersonalPages {
 
   /** True if Zeppelin would send all pages a message that {@link #narrow} must send instead. */
   public static boolean concerns(Message message) {
-    return VARIABLES.contains(message.op) || APPLICATIONS.contains(message.op);
+    return VARIABLES.contains(message.op) || APPLICATIONS.contains(String.valueOf(message.op));
   }
 
   /**
@@ -54,7 +56,7 @@ public final class PersonalPages {
    */
   public static void narrow(NotebookServer server, Note note, Message message, Object except) {
     String noteId = note.getId();
-    if (APPLICATIONS.contains(message.op)) {
+    if (APPLICATIONS.contains(String.valueOf(message.op))) {
       Optional.ofNullable(note.getParagraph((String) message.get("paragraphId")))
           .map(Paragraph::getUser)
           .ifPresent(user -> send(server, noteId, user, message));

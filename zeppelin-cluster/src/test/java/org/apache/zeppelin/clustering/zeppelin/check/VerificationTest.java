@@ -94,6 +94,18 @@ public class VerificationTest {
         use -> assertFalse(use.purpose(), use.purpose().contains(Verification.UNEXPLAINED)));
   }
 
+  @Test
+  public void aZeppelinWithoutHeliumIsComplete() {
+    ClassFileLocator rest =
+        without(Map.of("org.apache.zeppelin.conf.ZeppelinConfiguration", "getHeliumConfPath"));
+    String removed =
+        "org\\.apache\\.zeppelin\\.(helium\\.|notebook\\.App|interpreter\\.thrift\\.(Remote)?App).*";
+    ClassFileLocator files = new ClassFileLocator.Filtering(name -> !name.matches(removed), rest);
+
+    assertEquals(
+        List.of(), forms(missing(Verification.ofNames(files))).collect(Collectors.toList()));
+  }
+
   @Category(Slow.class)
   @Test
   public void eachKindOfMissingMemberIsReported() {

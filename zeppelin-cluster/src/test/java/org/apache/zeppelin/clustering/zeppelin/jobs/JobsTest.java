@@ -692,7 +692,7 @@ public class JobsTest {
 
     ParagraphJob former = jobOfP();
     changeOwner();
-    verify(server, timeout(60_000).atLeastOnce()).cancel(same(jobOfP().record()), any());
+    verify(server, timeout(60_000).atLeastOnce()).cancel(same(jobOfP().record()));
     former.abandon();
     jobOfP().abandon();
   }
@@ -722,7 +722,7 @@ public class JobsTest {
     changeOwner();
     ParagraphJob next = step("p", true);
 
-    verify(server, timeout(60_000).atLeastOnce()).cancel(same(next.record()), eq("Shell"));
+    verify(server, timeout(60_000).atLeastOnce()).cancel(same(next.record()));
     assertFalse(step("q", false).life().isCancelled());
     former.abandon();
     next.abandon();
