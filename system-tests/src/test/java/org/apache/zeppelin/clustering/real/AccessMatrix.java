@@ -75,6 +75,7 @@ public final class AccessMatrix {
       List.of(
           // Reading.
           row("GET_NOTE", "{id:'$note'}", "NOTE"),
+          row("GET_PARAGRAPH", "{id:'$paragraph',noteId:'$note'}", "PARAGRAPH"),
           row("RELOAD_NOTE", "{id:'$note'}", "NOTE"),
           row("GET_HOME_NOTE", "{}", "NOTE").in(Place.HOME),
           row("CLONE_NOTE", "{id:'$note',noteId:'$note',name:'$by/clone'}", "NEW_NOTE"),

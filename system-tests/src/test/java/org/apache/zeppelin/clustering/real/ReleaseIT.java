@@ -241,6 +241,15 @@ public class ReleaseIT {
   }
 
   @Test
+  public void deadPythonIsReplaced() throws Exception {
+    String note = ann.note(1, "exit");
+    String paragraph = ann.paragraph(1, note, "%python import os\nos._exit(3)");
+    ann.start(1, note, paragraph);
+    awaitText(() -> ann.paragraphOf(1, note, paragraph), "has ended with exit status 3");
+    assertEquals("2", ann.run(2, "%python print(1 + 1)").success());
+  }
+
+  @Test
   public void killOfAServerIsSurvivedByPython() throws Exception {
     String java =
         "%python x = 41\nz.put('kept', 'value')\n"

@@ -120,8 +120,12 @@ public class UpgradeIT {
   private String status(RealCluster cluster) throws Exception {
     return new Printed(
             System.getProperty("cluster.jar"),
-            List.of("--url", cluster.url(1), "--login", login()),
-            "status")
+            Map.of(),
+            "status",
+            "--url",
+            cluster.url(1),
+            "--login",
+            login())
         .out;
   }
 

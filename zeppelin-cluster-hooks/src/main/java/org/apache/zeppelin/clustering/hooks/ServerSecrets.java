@@ -19,6 +19,7 @@ public final class ServerSecrets {
           "secret",
           "token",
           "accesskey",
+          "apikey",
           "encryptkey",
           "connectionstring",
           "userkey",

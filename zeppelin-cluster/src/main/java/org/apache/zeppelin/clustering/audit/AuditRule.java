@@ -124,7 +124,7 @@ public final class AuditRule {
           silent("PUT notebook/*/(clear|paragraph/*|paragraph/*/config)"),
           // Reads.
           silent("(GET|HEAD|OPTIONS) (**)?"),
-          silent("GET_NOTE|GET_HOME_NOTE|RELOAD_NOTE|LIST_NOTES|COMPLETION|EDITOR_SETTING"),
+          silent("GET_(NOTE|HOME_NOTE|PARAGRAPH)|RELOAD_NOTE|LIST_NOTES|COMPLETION|EDITOR_SETTING"),
           silent("LIST_REVISION_HISTORY|NOTE_REVISION(_FOR_COMPARE)?|WATCHER|PING"),
           silent("GET_INTERPRETER_(BINDINGS|SETTINGS)|LIST_CONFIGURATIONS"),
           silent("LIST_NOTE_JOBS|(LIST|UNSUBSCRIBE)_UPDATE_NOTE_JOBS"));

@@ -22,6 +22,7 @@ public class ServerSecretsTest {
                 "zeppelin.credentials.encryptKey",
                 "zeppelin.notebook.azure.connectionString",
                 "zeppelin.notebook.git.remote.access-token",
+                "zeppelin.assistant.openai.api.key",
                 "zeppelin.notebook.oss.accesskeyid",
                 "zeppelin.notebook.oss.accesskeysecret",
                 "zeppelin.notebook.run.servicecontext",

@@ -30,7 +30,7 @@ public class OperationsPageTest {
 
   /** Operations of later releases. The tests run with the classes of 0.10. */
   private static final Set<String> SINCE_0_10 =
-      Set.of("JOB_MANAGER_DISABLED", "CANCEL_ALL_PARAGRAPHS");
+      Set.of("JOB_MANAGER_DISABLED", "CANCEL_ALL_PARAGRAPHS", "GET_PARAGRAPH");
 
   /** Messages that only servers send. */
   private static final Set<String> TO_BROWSERS =
