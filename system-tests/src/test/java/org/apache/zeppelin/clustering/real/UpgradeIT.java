@@ -117,7 +117,7 @@ public class UpgradeIT {
     return Files.writeString(login, "ann:spring").toString();
   }
 
-  private String status(RealCluster cluster) throws Exception {
+  private String status(RealCluster cluster) throws IOException, InterruptedException {
     return new Printed(
             System.getProperty("cluster.jar"),
             Map.of(),
