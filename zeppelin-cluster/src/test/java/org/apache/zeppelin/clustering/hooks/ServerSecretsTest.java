@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
 
 import java.util.Arrays;
 import java.util.HashMap;
@@ -16,13 +17,13 @@ public class ServerSecretsTest {
 
   @Test
   public void secretSettingsAreRecognisedByTheirNames() {
+    assertTrue("after 0.12.1", ServerSecrets.isSecret("zeppelin.assistant.openai.api.key", "x"));
     assertEquals(
         new TreeSet<>(
             Set.of(
                 "zeppelin.credentials.encryptKey",
                 "zeppelin.notebook.azure.connectionString",
                 "zeppelin.notebook.git.remote.access-token",
-                "zeppelin.assistant.openai.api.key",
                 "zeppelin.notebook.oss.accesskeyid",
                 "zeppelin.notebook.oss.accesskeysecret",
                 "zeppelin.notebook.run.servicecontext",
