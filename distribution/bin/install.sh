@@ -520,7 +520,7 @@ put_jars() {
     chmod 644 "$process_jar$new"
     put "$process_jar"
   else
-    # The module has the same classes.
+    # Up to release 0.6.0, processes can load the module in its place.
     put_link "$1" "$process_jar"
   fi
 }

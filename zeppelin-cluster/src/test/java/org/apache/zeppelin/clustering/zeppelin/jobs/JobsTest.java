@@ -686,13 +686,13 @@ public class JobsTest {
     start("ann", "p", "code", null);
     changeOwner();
     when(server.isSilent("group")).thenReturn(true);
-    when(server.cancel(any(), any())).thenReturn(Cancel.WANTED);
+    when(server.cancel(any())).thenReturn(Cancel.WANTED);
     jobs.cancel(note.getParagraph("p"), () -> {});
     verify(server).save(note);
 
     ParagraphJob former = jobOfP();
     changeOwner();
-    verify(server, timeout(60_000).atLeastOnce()).cancel(same(jobOfP().record()), any());
+    verify(server, timeout(60_000).atLeastOnce()).cancel(same(jobOfP().record()));
     former.abandon();
     jobOfP().abandon();
   }
@@ -714,7 +714,7 @@ public class JobsTest {
   @Test
   public void theCancelOfASentStepHoldsOnTheNextOwner() throws Exception {
     when(server.isSilent("group")).thenReturn(true);
-    when(server.cancel(any(), any())).thenReturn(Cancel.WANTED);
+    when(server.cancel(any())).thenReturn(Cancel.WANTED);
     ParagraphJob former = step("p", true);
     jobs.cancel(former.shown(), () -> {});
     verify(server).save(note);
@@ -722,7 +722,7 @@ public class JobsTest {
     changeOwner();
     ParagraphJob next = step("p", true);
 
-    verify(server, timeout(60_000).atLeastOnce()).cancel(same(next.record()), eq("Shell"));
+    verify(server, timeout(60_000).atLeastOnce()).cancel(same(next.record()));
     assertFalse(step("q", false).life().isCancelled());
     former.abandon();
     next.abandon();
