@@ -47,6 +47,11 @@
     <spark.scala.version>2.13</spark.scala.version>
     <!-- Read the Javadoc of the package metadata.raft before an upgrade. -->
     <ratis.version>3.3.0</ratis.version>
+    <!-- Newer than the release that Ratis names, for the security fixes of Netty. -->
+    <ratis.thirdparty.version>1.1.2</ratis.thirdparty.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-text.version>1.15.0</commons-text.version>
     <thrift.version>0.25.0</thrift.version>
     <bytebuddy.version>1.18.18-jdk5</bytebuddy.version>
     <picocli.version>4.7.7</picocli.version>
@@ -188,6 +193,11 @@
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-default</artifactId>
         <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-thirdparty-misc</artifactId>
+        <version>${ratis.thirdparty.version}</version>
       </dependency>
       <dependency>
         <groupId>net.bytebuddy</groupId>

@@ -78,6 +78,49 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
+    <!-- Zeppelin has older releases of the next three. The parent pom must not manage their versions,
+         because that would also change the Zeppelin of the tests. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>${guava.version}</version>
+      <exclusions>
+        <!-- Annotations, and an empty jar. -->
+        <exclusion>
+          <groupId>org.jspecify</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.j2objc</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.guava</groupId>
+          <artifactId>listenablefuture</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>${commons-io.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-text</artifactId>
+      <version>${commons-text.version}</version>
+      <exclusions>
+        <!-- The jar has only the Levenshtein distance, which does not need it. -->
+        <exclusion>
+          <groupId>org.apache.commons</groupId>
+          <artifactId>commons-lang3</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
@@ -117,7 +160,7 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>ratis-server,ratis-thirdparty-misc,byte-buddy</includeArtifactIds>
+              <includeArtifactIds>ratis-server,ratis-thirdparty-misc,byte-buddy,guava,commons-io,commons-text</includeArtifactIds>
               <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/DEPENDENCIES</includes>
               <overWriteReleases>true</overWriteReleases>
               <stripVersion>true</stripVersion>
@@ -179,6 +222,22 @@
                   <pattern>picocli</pattern>
                   <shadedPattern>org.apache.zeppelin.clustering.shaded.picocli</shadedPattern>
                 </relocation>
+                <relocation>
+                  <pattern>com.google.common</pattern>
+                  <shadedPattern>org.apache.zeppelin.clustering.shaded.guava</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.google.thirdparty</pattern>
+                  <shadedPattern>org.apache.zeppelin.clustering.shaded.guava.thirdparty</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.commons.io</pattern>
+                  <shadedPattern>org.apache.zeppelin.clustering.shaded.commons.io</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.commons.text</pattern>
+                  <shadedPattern>org.apache.zeppelin.clustering.shaded.commons.text</shadedPattern>
+                </relocation>
               </relocations>
               <filters>
                 <filter>
@@ -194,6 +253,13 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>**/*.properties</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.commons:commons-text</artifact>
+                  <includes>
+                    <include>org/apache/commons/text/similarity/**</include>
+                    <include>META-INF/maven/**</include>
+                  </includes>
                 </filter>
                 <filter>
                   <artifact>*:*</artifact>

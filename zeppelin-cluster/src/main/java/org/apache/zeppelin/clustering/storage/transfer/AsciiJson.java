@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Writer;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import org.apache.commons.io.output.WriterOutputStream;
@@ -31,16 +30,18 @@ public final class AsciiJson extends Writer {
     this.out = out;
   }
 
-  @SuppressWarnings("deprecation") // The Commons IO of Zeppelin 0.10 has no builder.
   public static Streamed.Producer of(Streamed json, Charset charset) {
     return out -> {
-      CharsetDecoder decoder =
-          charset
-              .newDecoder()
-              .onMalformedInput(CodingErrorAction.REPLACE)
-              .onUnmappableCharacter(CodingErrorAction.REPLACE);
       OutputStream decoding =
-          new WriterOutputStream(new AsciiJson(out), decoder, BUFFER_CHARS, false);
+          WriterOutputStream.builder()
+              .setWriter(new AsciiJson(out))
+              .setCharsetDecoder(
+                  charset
+                      .newDecoder()
+                      .onMalformedInput(CodingErrorAction.REPLACE)
+                      .onUnmappableCharacter(CodingErrorAction.REPLACE))
+              .setBufferSize(BUFFER_CHARS)
+              .get();
       json.writeTo(decoding);
       decoding.close();
     };
