@@ -2,8 +2,6 @@
 package org.apache.zeppelin.clustering.cli;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -250,9 +248,8 @@ final class ImportFiles {
     if (!Files.isRegularFile(file)) {
       return true;
     }
-    try (InputStream in = Files.newInputStream(file)) {
-      String start = new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1);
-      return LIST_OF_NOTE.matcher(start.replace("\0", "")).find();
+    try {
+      return LIST_OF_NOTE.matcher(SavedText.start(file, 1 << 20)).find();
     } catch (IOException e) {
       return true;
     }

@@ -56,6 +56,21 @@ public class SavedTextTest {
   }
 
   @Test
+  public void aFileWithoutTextIsEmpty() throws IOException {
+    assertEquals("", SavedText.read(folder.newFile().toPath()));
+    for (Path file : saved("")) {
+      assertEquals("", SavedText.read(file).strip());
+    }
+  }
+
+  @Test
+  public void theStartOfAFileMayEndInsideACharacter() throws IOException {
+    for (Path file : saved("ab\u20ac\u20ac")) {
+      assertEquals("ab\ufffd", SavedText.start(file, 7));
+    }
+  }
+
+  @Test
   public void anotherEncodingIsNamed() throws IOException {
     Path file =
         Files.write(folder.newFile().toPath(), "caf\u00e9".getBytes(StandardCharsets.ISO_8859_1));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage.transfer;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
@@ -10,7 +9,6 @@ import com.google.gson.JsonParseException;
 import com.google.gson.reflect.TypeToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -122,26 +120,19 @@ public final class NoteFiles {
     Map<String, Path> files = new TreeMap<>();
     if (Files.isDirectory(directory)) {
       Path top = directory.toAbsolutePath().normalize();
-      int prefix = top.toUri().getRawPath().length();
+      // A URI has the bytes of a name, which it reads as UTF-8. The text of a path can lack some.
+      int prefix = top.toUri().getPath().length();
       // The dot follows a link to the directory.
       try (Stream<Path> walk = Files.walk(top.resolve("."))) {
         walk.filter(Files::isRegularFile)
             .map(Path::normalize)
-            .forEach(file -> files.put(decoded(file.toUri().getRawPath().substring(prefix)), file));
+            .forEach(file -> files.put(file.toUri().getPath().substring(prefix), file));
       } catch (UncheckedIOException e) {
         throw e.getCause();
       }
     }
     files.keySet().removeIf(name -> name.startsWith(ASIDE));
     return files;
-  }
-
-  /** A URI has the bytes of a name. The text of a path can lack some. */
-  private static String decoded(String raw) {
-    String name = raw.replace("+", "%2B");
-    String text = URLDecoder.decode(name, UTF_8);
-    String bytes = URLDecoder.decode(name, ISO_8859_1);
-    return new String(text.getBytes(UTF_8), ISO_8859_1).equals(bytes) ? text : bytes;
   }
 
   /** The files of the notes that were not removed, by their relative names. One for each id. */
