@@ -16,12 +16,12 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteRows;
 import org.apache.zeppelin.clustering.metadata.Row;
-import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.migration.OldRows;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -124,8 +124,7 @@ public final class PermissionImport {
         if (present.filter(FormerPermissions.LOCKED::equals).isPresent()) {
           former
               .recorded(noteId)
-              // Release 0.4.0 has locked the notes that came back in this way.
-              .filter(any -> !view.has(Schema.COPY_REMOVED, noteId))
+              .filter(any -> !OldRows.isLockedAfterReturn(view, noteId))
               .map(p -> AccessCommands.replace(servers.requireSession(), view, noteId, p))
               .ifPresent(batch::addAll);
         } else if (present.isPresent()

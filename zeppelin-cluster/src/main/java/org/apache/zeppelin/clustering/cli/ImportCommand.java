@@ -171,7 +171,6 @@ final class ImportCommand extends ClusterCommand {
     }
   }
 
-  /** A server of an earlier release finds no text in a field that it does not support. */
   private Json post(ClusterClient client, NoteFile note, String text, boolean dry)
       throws CommandException, InterruptedException {
     Json request =
@@ -184,7 +183,6 @@ final class ImportCommand extends ClusterCommand {
     if (note.isFound()) {
       request = request.with("found", content);
     } else if (note.downloaded && !note.copy) {
-      // An earlier release makes the note private to this user.
       request = request.with("backup", content.with("locked", "true"));
     } else if (note.permissions.isPresent()) {
       Json permissions = note.permissions.get().get(note.id);

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
-import org.apache.zeppelin.clustering.servers.RendezvousHash;
+import org.apache.zeppelin.clustering.migration.OldRows;
 
 /**
  * The rule that work goes where its files are: which machine is the home of a process. Thread-safe;
@@ -57,11 +56,11 @@ final class Homes {
 
   /** The names of the entries that concern the process. The first entry decides. */
   static Stream<String> names(MetadataView view, Scopes scopes) {
-    // Only release 0.1.0 has recorded the bare id of a note. Its scheduled runs have files there.
-    List<String> ofNote = List.of(Scopes.NOTE + scopes.noteId, scopes.noteId);
+    String oldName = OldRows.homeOfNote(scopes.noteId);
+    List<String> ofNote = List.of(Scopes.NOTE + scopes.noteId, oldName);
     Set<String> names = new LinkedHashSet<>();
     if (scopes.isolatedRun) {
-      names.add(scopes.noteId);
+      names.add(oldName);
     }
     scopes
         .widestFirst()
@@ -99,57 +98,12 @@ final class Homes {
         .forEach(server -> lastLabels.put(server.id(), server.value().getLabels()));
   }
 
-  /** The order in which the releases without homes choose machines. */
-  private static List<String> hashed(MetadataView view, String scope, List<String> servers) {
-    List<String> sorted = new ArrayList<>(servers);
-    sorted.sort(
-        Comparator.comparingDouble(
-            id ->
-                RendezvousHash.rank(
-                    Scopes.inGroupId(scope),
-                    id,
-                    server(view, id).map(ServerEntry::getWeight).orElse(1.0))));
-    return hosts(sorted);
-  }
-
   private static List<String> recorded(MetadataView view, Scopes scopes, List<String> servers) {
-    boolean founded = !HomeEntries.machines(view, scopes.widestFirst().get(0)).isEmpty();
     return names(view, scopes)
-        .flatMap(
-            name -> {
-              List<String> machines = HomeEntries.machines(view, name);
-              return founded || !machines.isEmpty()
-                  ? machines.stream()
-                  : ofOlderProcess(view, name, servers).stream();
-            })
+        .flatMap(name -> HomeEntries.machines(view, name).stream())
         .filter(hosts(servers)::contains)
         .distinct()
         .collect(Collectors.toList());
-  }
-
-  /**
-   * The machine of a process that the cluster has started before it recorded homes and launchers.
-   * Its manager may have changed since, and its address need not be the name of its machine.
-   */
-  private static Optional<String> ofOlderProcess(
-      MetadataView view, String scope, List<String> servers) {
-    String end = "-" + Scopes.inGroupId(scope);
-    return view.rows(Schema.PROCESSES).stream()
-        .filter(entry -> entry.id().endsWith(end))
-        .filter(entry -> !WarmProcesses.isUnused(view, entry))
-        .sorted(Comparator.comparingLong(Row::epoch))
-        .map(Row::value)
-        .filter(process -> process.getInterpreterGroupId().equals(process.getSettingId() + end))
-        .filter(process -> process.getPid() != 0 && !process.isSetLauncher())
-        // A process from before the cluster has no user. Its home comes with the notes.
-        .filter(process -> !process.getUserName().isEmpty())
-        .map(ProcessEntry::getHost)
-        .flatMap(
-            host ->
-                hosts(servers).contains(host)
-                    ? Stream.of(host)
-                    : hashed(view, scope, servers).stream())
-        .findFirst();
   }
 
   /** The home of the process, unless it is the machine of that server. */

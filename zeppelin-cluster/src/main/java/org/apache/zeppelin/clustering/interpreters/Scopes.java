@@ -92,11 +92,6 @@ public final class Scopes {
     return perUser && !user.isEmpty() ? user : SHARED;
   }
 
-  /** The scope as Zeppelin writes it at the end of the id of a group. */
-  static String inGroupId(String scope) {
-    return scope.startsWith(NOTE) ? scope.substring(NOTE.length()) : scope;
-  }
-
   /**
    * The scopes of the process and its neighbours. A narrow scope follows a wide one, on whose files
    * more notes depend.

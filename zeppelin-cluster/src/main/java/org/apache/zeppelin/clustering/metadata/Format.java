@@ -10,7 +10,8 @@ import org.apache.zeppelin.clustering.config.Setting;
  *
  * <p>A running cluster has format 15 while a member has release 0.6.0, and then format 16. Ask a
  * named question here, or {@link MetadataView#supports} for a table, before you write what only
- * format 16 has. The package {@code migration} knows the lower formats.
+ * format 16 has. The package {@code migration} knows the lower formats. Servers run in one of them,
+ * without notes, while the change from a shared storage waits.
  */
 public final class Format {
 
@@ -37,7 +38,7 @@ public final class Format {
     this.release = release;
   }
 
-  /** Whether the entry of a process may say that it is confined. */
+  /** Whether the entry of a process may say that it is confined. False with a shared storage. */
   public boolean recordsConfinement() {
     return number >= SAFE_DEFAULTS;
   }
@@ -45,11 +46,6 @@ public final class Format {
   /** Whether the state machine refuses a part of a note without the note. */
   public boolean keepsNotesWhole() {
     return number >= REAL_FILES;
-  }
-
-  /** Whether a version of a note may name its readers. */
-  public boolean recordsVersionReaders() {
-    return number >= SAFE_DEFAULTS;
   }
 
   /** Whether a lock-out may name the processes that it has stopped. */

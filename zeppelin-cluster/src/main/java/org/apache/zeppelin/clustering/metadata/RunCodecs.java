@@ -94,7 +94,6 @@ final class RunCodecs {
     json.add("hosts", textObject(state.hosts));
     json.add("parts", numberObject(state.parts));
     json.add("needed", textObject(state.needed));
-    json.addProperty("savesOwnValues", state.savesOwnValues);
     json.addProperty("restarts", state.restarts);
     json.addProperty("ageMillis", state.ageMillis);
     return withoutNulls(json);
@@ -149,7 +148,6 @@ final class RunCodecs {
     state.hosts = map(json, "hosts", JsonElement::getAsString);
     state.parts = map(json, "parts", JsonElement::getAsLong);
     state.needed = map(json, "needed", JsonElement::getAsString);
-    state.savesOwnValues = flag(json, "savesOwnValues");
     state.restarts = flag(json, "restarts");
     state.ageMillis = number(json, "ageMillis");
     state.cancelled = cancelled;

@@ -66,9 +66,12 @@ public final class OldFormats {
     return format.number() != UNNAMED.number();
   }
 
-  /** Whether servers can open sessions in this format. They raise a lower one before they start. */
+  /**
+   * Whether servers can open sessions in this format. They raise any other before they start, so a
+   * server with notes on its disk has at least the format of release 0.6.0.
+   */
   public static boolean allowsSessions(int format) {
-    return format >= LINEAGE;
+    return format == LAST_SHARED || format >= Format.SAFE_DEFAULTS;
   }
 
   /** Whether a cluster with this format keeps its notes on the disks of the servers. */

@@ -111,7 +111,6 @@ public final class RunDriver {
       state.isolation = local.isolation();
       state.roles = Set.of();
       state.parameters = null;
-      state.savesOwnValues = true;
       checkParameters();
     }
     state.takeOver(token, server);

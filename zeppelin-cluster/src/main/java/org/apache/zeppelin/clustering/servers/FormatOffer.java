@@ -17,7 +17,7 @@ import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 
 /**
- * Brings new metadata, or that of a release before 0.5.0, to the present format before this server
+ * Brings new metadata, or that of a release before 0.6.0, to the present format before this server
  * writes anything else. So the features need not know the {@link OldFormats}.
  *
  * <p>Each member offers its format to the leader ({@link FormatOffers}). The format is raised when
@@ -30,7 +30,7 @@ public final class FormatOffer {
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final String MIXTURE =
-      "This server cannot work beside a server with an earlier release of zeppelin-cluster, because the cluster is new or has the data of a release before 0.5.0."
+      "This server cannot work beside a server with an earlier release of zeppelin-cluster, because the cluster is new or has the data of a release before 0.6.0."
           + " Stop all servers, upgrade all, and start them again. For an upgrade without a stop, upgrade all servers to each release in turn";
 
   private final Metadata metadata;
@@ -71,8 +71,6 @@ public final class FormatOffer {
         obstacle = awaited.orElse(MIXTURE);
       } catch (MetadataException e) {
         obstacle = String.valueOf(e.getMessage());
-        // A leader before 0.3.0 names the request that it does not support.
-        refused = obstacle.contains("'" + LeaderMessages.FORMAT_OFFER + "'");
       }
       if (System.nanoTime() - tellAt > 0) {
         tellAt += TELL_NANOS;

@@ -156,9 +156,7 @@ public final class HistorySpace {
       seenCut = cut;
       cutNanos = nanos;
     }
-    if (!metadata.status().leading()
-        || !seen.supports(Schema.HISTORY_CUT)
-        || (cut > 0 && nanos - cutNanos < FREEING_NANOS)) {
+    if (!metadata.status().leading() || (cut > 0 && nanos - cutNanos < FREEING_NANOS)) {
       return;
     }
     if (cut > 0 && nanos - cutNanos >= SHOWN_NANOS) {

@@ -505,16 +505,11 @@ public final class NoteVersions {
             kept.isEmpty() ? null : Retention.pointer(chain.addList(list, kept), kept, present));
   }
 
-  private boolean keepsReaders() {
-    return metadata.local().format().recordsVersionReaders();
-  }
-
   /** By the present permissions of the note, or those at its removal. */
   private Optional<List<String>> readers(String noteId, String user) {
     MetadataView view = metadata.local();
     return view.value(Schema.PERMISSIONS, noteId)
         .or(() -> view.value(Schema.REMOVED_NOTES, noteId).map(RemovedEntry::getPermission))
-        .filter(any -> keepsReaders())
         .map(permissions -> VersionReaders.of(permissions, user));
   }
 
@@ -528,7 +523,7 @@ public final class NoteVersions {
           StoredText list = storedList(noteId, last.pointer());
           List<StoredRevision> versions = Pointers.revisions(list.bytes());
           versions.forEach(change);
-          if (!keepsReaders() || versions.equals(Pointers.revisions(list.bytes()))) {
+          if (versions.equals(Pointers.revisions(list.bytes()))) {
             return last.pointer();
           }
           SegmentRef changed = new TextChain(staging).addList(list, versions);

@@ -14,7 +14,6 @@ import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.Schema;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,26 +75,19 @@ public final class UnsavedFiles {
     return names;
   }
 
-  /**
-   * Offers one of the {@link #waiting} files to the owner of its note, and deletes it.
-   *
-   * @return false during an upgrade, while a version cannot name its readers
-   */
-  public boolean settle(String name, Owners owners) throws IOException {
+  /** Offers one of the {@link #waiting} files to the owner of its note, and deletes it. */
+  public void settle(String name, Owners owners) throws IOException {
     Path file = directory.resolve(name);
     if (!Files.exists(file)) {
-      return true;
+      return;
     }
     MetadataView view = metadata.latest();
-    if (!view.supports(Schema.PURGED_NOTES)) {
-      return false;
-    }
     String noteId = name.substring(name.indexOf('_') + 1, name.length() - SUFFIX.length());
     byte[] content = HeapRoom.OWN.load(Files.size(file), () -> Files.readAllBytes(file));
     UnsavedText text = UnsavedText.parse(content);
     if (!text.isOfLineage(view)) {
       LOG.warn("Unsaved changes stay in their file, they are from another history file={}", file);
-      return true;
+      return;
     }
     if (text.isDeleted(view, noteId)) {
       LOG.info("Unsaved changes deleted, their note was removed or purged note={}", noteId);
@@ -104,6 +96,5 @@ public final class UnsavedFiles {
     }
     Files.delete(file);
     disk.flushNames(directory);
-    return true;
   }
 }

@@ -24,7 +24,6 @@ import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
-import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.NoteVersions;
 import org.apache.zeppelin.clustering.storage.RecycleBin;
 
@@ -92,16 +91,6 @@ public final class HistoryRequests {
     return notes;
   }
 
-  /** A server of the earlier release would keep the text in its log. */
-  private Notes purgeableNotes() {
-    Notes notes = notes();
-    if (!metadata.local().supports(Schema.PURGE)) {
-      throw new ServerChangeException(
-          "Nothing was deleted: finish the upgrade of all servers first");
-    }
-    return notes;
-  }
-
   Outcome versions(Request request) throws IOException {
     Notes notes = notes();
     String noteId = noteId(request);
@@ -126,7 +115,7 @@ public final class HistoryRequests {
 
   /** The word {@code all} must be given, so that a script with an empty id deletes nothing. */
   Outcome purge(Request request) throws IOException {
-    Notes notes = purgeableNotes();
+    Notes notes = notes();
     String noteId = noteId(request);
     Optional<String> id = Optional.of(request.part(1)).filter(given -> !given.equals("all"));
     if (!may(Right.READ, noteId, request)) {
@@ -231,7 +220,7 @@ public final class HistoryRequests {
   }
 
   Outcome purgeRemoved(Request request) {
-    RecycleBin bin = purgeableNotes().recycleBin();
+    RecycleBin bin = notes().recycleBin();
     Optional<Row<RemovedEntry>> note = find(request, bin);
     while (note.isPresent() && !bin.purge(note.get())) {
       note = find(request, bin);

@@ -68,7 +68,7 @@ final class LockOut {
     }
     if (!metadata.latest().supports(Schema.LOCK_OUTS)) {
       return Outcome.conflict(
-          "A lock-out needs release 0.6.0 on all servers. Complete the upgrade. Until then, remove"
+          "A lock-out must wait for the change from the shared storage. Until then, remove"
               + " the account, and call DELETE /api/cluster/logins/USER");
     }
     LockOutEntry former = metadata.latest().value(Schema.LOCK_OUTS, id).orElse(new LockOutEntry());

@@ -103,7 +103,7 @@ final class StatusLists {
         : status.age().map(age -> nowMillis - age.toMillis()).orElse(0L);
   }
 
-  /** Adds what servers of older releases do not report. */
+  /** Adds the values that the server has measured so far. */
   private static void add(JsonObject json, ServerLoad load) {
     if (load.isSetDetails() && load.getDetails().isSetDiskCapacity()) {
       json.addProperty("diskFree", load.getDetails().getDiskFree());
@@ -303,7 +303,7 @@ final class StatusLists {
     return notes;
   }
 
-  /** Returns nothing if the owner has not reported yet, or has an older release. */
+  /** Returns nothing if the owner has not reported its notes yet. */
   private static Optional<NoteDetails> details(ServerLoad owner, String noteId) {
     return owner == null || !owner.isSetDetails() || !owner.getDetails().isSetNotes()
         ? Optional.empty()

@@ -81,7 +81,12 @@ final class MemberHistory implements HistoryRequests.Notes {
         reconciler.task("unsaved-files", this::keep).parallel(KEPT_TOGETHER).uninterrupted();
     this.offers =
         reconciler
-            .task("unsaved-versions", name -> unsaved.settle(name, this::offer))
+            .task(
+                "unsaved-versions",
+                name -> {
+                  unsaved.settle(name, this::offer);
+                  return true;
+                })
             .keys(unsaved::waiting);
   }
 

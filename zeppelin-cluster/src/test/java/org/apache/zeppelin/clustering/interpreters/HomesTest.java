@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +41,6 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterView;
-import org.apache.zeppelin.clustering.servers.RendezvousHash;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.Load;
@@ -523,41 +521,6 @@ public class HomesTest {
     assertEquals("c", start(request));
     metadata.apply(Commands.delete(Keys.process("note-note/N0")));
     assertEquals("a", start(request));
-  }
-
-  /** Formats without homes record no launcher either. The upgrade has changed the manager. */
-  private void putOlderProcess(String scope, String host) {
-    String group = "old-" + scope;
-    put(
-        Keys.process(group),
-        EntryValue.process(
-            new ProcessEntry(group, "old", "old", "ann", "N", ProcessState.RUNNING, "b:1", "s")
-                .setHost(host)
-                .setPid(7)));
-  }
-
-  @Test
-  public void aProcessThatIsOlderThanHomesFoundsThatOfItsScope() throws IOException {
-    putOlderProcess("shared_process", "a");
-    putOlderProcess("bob", "b");
-    assertEquals("c", start(byHand("ann", "N", PER_USER)));
-    assertEquals("b", start(byHand("bob", "N", PER_USER)));
-    assertEquals("a", start(byHand("ann", "N", SHARED)));
-    metadata.apply(Commands.delete(Keys.process("old-shared_process")));
-    assertEquals("a", start(byHand("ann", "N", SHARED)));
-  }
-
-  @Test
-  public void anOlderProcessWithAnUnknownAddressIsWhereTheHashHasPutIt() throws IOException {
-
-    for (int i = 0; i < 10; i++) {
-      putOlderProcess("u" + i, "unknown");
-      String scope = "u" + i;
-      String first =
-          Collections.min(
-              members, Comparator.comparingDouble(id -> RendezvousHash.rank(scope, id, 1.0)));
-      assertEquals(first.split(":", -1)[0], start(byHand(scope, "N", PER_USER)));
-    }
   }
 
   @Test

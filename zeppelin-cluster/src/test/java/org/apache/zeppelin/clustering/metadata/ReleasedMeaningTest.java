@@ -186,7 +186,6 @@ public class ReleasedMeaningTest {
     assertEquals(Map.of(GROUP, "host1", "sh-ann", ""), state.hosts);
     assertEquals(Map.of("part/1", 19L), state.parts);
     assertEquals(Map.of("part/1", GROUP), state.needed);
-    assertFalse(state.savesOwnValues);
     assertTrue(state.restarts);
     assertEquals(6000, state.ageMillis);
     assertFalse(state.cancelled);

@@ -42,7 +42,7 @@ public class RunCodecsTest {
             + RUN
             + "},'driver':'d','roles':['z','a'],'parameters':'x','isolation':'i','sent':'p',"
             + "'started':'s','mark':'m','epochs':{'z':7,'a':8},'managers':{'z':'s1'},"
-            + "'hosts':{'z':'h'},'parts':{'z/p':9},'needed':{'z/p':'z'},'savesOwnValues':true,"
+            + "'hosts':{'z':'h'},'parts':{'z/p':9},'needed':{'z/p':'z'},"
             + "'restarts':false,'ageMillis':10}";
     assertFalse(unchanged(RunCodecs.STATE, json, "").cancelled);
     assertTrue(unchanged(RunCodecs.STATE, json, "cancelled").cancelled);
@@ -50,7 +50,9 @@ public class RunCodecsTest {
 
   @Test
   public void membersThatAnEarlierReleaseLacksHaveTheirInitialValues() {
-    RunState state = RunCodecs.STATE.decode(stored("{'run':" + RUN + "},'certain':true}", ""));
+    RunState state =
+        RunCodecs.STATE.decode(
+            stored("{'run':" + RUN + "},'certain':true,'savesOwnValues':true}", ""));
     assertNull(state.mark);
     assertEquals(RunCodecs.STATE.encode(new RunState(state.run)), RunCodecs.STATE.encode(state));
   }

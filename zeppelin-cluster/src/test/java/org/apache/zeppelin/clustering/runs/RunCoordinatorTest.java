@@ -258,14 +258,6 @@ public class RunCoordinatorTest {
     assertFalse(RunJson.of(run(new Paragraphs(1)).orElseThrow(), false).has("parameterWarning"));
   }
 
-  @Test
-  public void theLastReleaseCanContinueARun() throws Exception {
-    abandon();
-    assertTrue(
-        NODES.get(0).metadata.latest().value(Schema.RUNS, note).orElseThrow().savesOwnValues);
-    resumed();
-  }
-
   /** Loses the owner after it has sent the first of three paragraphs. */
   private void abandon() throws IOException {
     abandonIn(null);

@@ -12,7 +12,6 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
@@ -42,21 +41,6 @@ public class FormatOfferTest {
     return first;
   }
 
-  private void leadWithAnEarlierRelease() {
-    LeaderDuties earlier =
-        Mockito.mock(
-            LeaderDuties.class,
-            call -> {
-              if (call.getMethod().getName().equals("answer")) {
-                throw new MetadataException(
-                    "The leader knows no topic '" + call.getArgument(0) + "'");
-              }
-              return null;
-            });
-    cluster.join("a:1", earlier);
-    cluster.elect("a:1");
-  }
-
   /** Offers at most twice. */
   private static Optional<String> offer(Metadata server, int format) throws InterruptedException {
     AtomicInteger rounds = new AtomicInteger();
@@ -69,18 +53,9 @@ public class FormatOfferTest {
     assertEquals(Optional.empty(), offer(lead(), Format.UNDERSTOOD));
     assertEquals(OldFormats.UNNAMED, cluster.view().format());
 
-    assertEquals(Optional.empty(), offer(second, OldFormats.LINEAGE));
-    assertEquals(OldFormats.LINEAGE, cluster.view().format().number());
+    assertEquals(Optional.empty(), offer(second, Format.SAFE_DEFAULTS));
+    assertEquals(Format.SAFE_DEFAULTS, cluster.view().format().number());
     assertEquals("next", cluster.view().format().release());
-  }
-
-  @Test
-  public void aServerIsRefusedUnderALeaderOfAnEarlierRelease() throws Exception {
-    leadWithAnEarlierRelease();
-
-    assertTrue(
-        offer(second, Format.UNDERSTOOD).orElseThrow().contains("Stop all servers, upgrade all"));
-    assertEquals(0, cluster.commits());
   }
 
   @Test
@@ -111,6 +86,14 @@ public class FormatOfferTest {
   }
 
   @Test
+  public void theDataOfRelease050AreRaisedBeforeAnySession() throws Exception {
+    cluster.apply(List.of(Commands.raise(OldFormats.LINEAGE + 1, "0.5.0")));
+    assertEquals(Optional.empty(), offer(lead(), Format.UNDERSTOOD));
+    assertEquals(Optional.empty(), offer(second, Format.UNDERSTOOD));
+    assertEquals(Format.UNDERSTOOD, cluster.view().format().number());
+  }
+
+  @Test
   public void noNewClusterIsFormedWithRelease040() throws Exception {
     Metadata first = lead();
     leader.answer(
@@ -120,10 +103,11 @@ public class FormatOfferTest {
   }
 
   @Test
-  public void aNewMemberJoinsUnderALeaderOfTheReleaseBefore() throws Exception {
-    leadWithAnEarlierRelease();
-    cluster.apply(List.of(Commands.raise(OldFormats.LINEAGE, "0.5.0")));
+  public void aNewMemberLeavesTheFormatOfTheReleaseBefore() throws Exception {
+    lead();
+    cluster.apply(List.of(Commands.raise(Format.SAFE_DEFAULTS, "0.6.0")));
 
     assertEquals(Optional.empty(), offer(second, Format.UNDERSTOOD));
+    assertEquals(Format.SAFE_DEFAULTS, cluster.view().format().number());
   }
 }

@@ -6,7 +6,6 @@ import static org.apache.zeppelin.clustering.storage.VersionedNote.ID;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
-import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonParser;
 import java.io.IOException;
@@ -77,7 +76,7 @@ public class UnsavedFilesTest {
   }
 
   private void start() throws IOException {
-    assertTrue(files().settle(onlyFile(), this::add));
+    files().settle(onlyFile(), this::add);
     assertEquals(List.of(), files().waiting());
   }
 
@@ -216,21 +215,10 @@ public class UnsavedFilesTest {
     note.close();
     create(Format.UNDERSTOOD);
 
-    assertTrue(files().settle(onlyFile(), this::add));
+    files().settle(onlyFile(), this::add);
 
     assertEquals(1, files().waiting().size());
     assertEquals(List.of(), note.shown());
-  }
-
-  @Test
-  public void theFileWaitsForTheEndOfAnUpgrade() throws IOException {
-    note.close();
-    create(Format.SAFE_DEFAULTS - 1);
-    stopWith(TYPED);
-
-    assertFalse(files().settle(onlyFile(), this::add));
-
-    assertEquals(1, files().waiting().size());
   }
 
   @Test

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.storage;
 import static org.apache.zeppelin.clustering.content.VersionCause.DELETE_PARAGRAPH;
 import static org.apache.zeppelin.clustering.storage.VersionedNote.ID;
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,7 +18,6 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.junit.After;
 import org.junit.Rule;
@@ -126,17 +124,6 @@ public class VersionReadersTest {
     // The text at the removal.
     expected.add(expected.get(expected.size() - 1));
     assertEquals(expected, seers());
-  }
-
-  @Test
-  public void theFormatOfTheLastReleaseHasVersionsOnlyForOwners() throws IOException {
-    create(OldFormats.LINEAGE + 1);
-    keepVersionFor(new PermissionEntry(ANN, List.of(), List.of(), List.of()));
-    changeReaders(version -> VersionReaders.seal(version, Set.of("ann")));
-
-    assertFalse(note.versions.list(ID).get(0).isSetReaders());
-    assertEquals(List.of(ANN), seers("ann"));
-    assertEquals(List.of(List.of()), seers());
   }
 
   @Test

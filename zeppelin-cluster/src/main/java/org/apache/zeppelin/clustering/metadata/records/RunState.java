@@ -55,9 +55,6 @@ public final class RunState {
   /** The parts with variables of earlier steps that the sent paragraph uses, with their group. */
   public Map<String, String> needed = new TreeMap<>();
 
-  /** True from the first driver on. Servers of 0.5.0 need that to continue the run. */
-  public boolean savesOwnValues;
-
   /** True if the run has failed, and starts again from its top. */
   public boolean restarts;
 

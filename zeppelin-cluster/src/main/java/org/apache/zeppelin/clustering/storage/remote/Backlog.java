@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.CopyRecord;
 import org.apache.zeppelin.clustering.metadata.records.CopyWriterState;
+import org.apache.zeppelin.clustering.migration.OldRows;
 
 /**
  * Finds the notes that differ from their records. Every server does this, so each knows the lag,
@@ -63,8 +64,7 @@ final class Backlog {
       changed.addAll(view.versions(Schema.COPIED).keySet());
     }
     seen = view;
-    // Release 0.4.0 could import the mark as a note.
-    changed.remove(CopyMark.NOTE_ID);
+    changed.remove(OldRows.IMPORTED_MARK);
     changed.removeIf(noteId -> !follow(view, noteId, nowMillis));
     return changed;
   }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.zeppelin.clustering.config.Settings;
 
 /** Finds differences between two servers that prevent a cluster, or surprise its users. */
 final class FactComparison {
@@ -74,9 +73,7 @@ final class FactComparison {
       }
       return;
     }
-    // Release 0.2.0 has the text as it was typed, also for a default.
-    if (theirs.containsKey(name)
-        && !Settings.meaning(name, theirs.get(name)).equals(Settings.meaning(name, value))) {
+    if (!theirs.getOrDefault(name, value).equals(value)) {
       findings.problem(
           name
               + " is "

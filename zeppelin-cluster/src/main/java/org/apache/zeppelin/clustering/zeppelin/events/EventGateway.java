@@ -243,7 +243,7 @@ public final class EventGateway {
 
   /**
    * The user whose paragraph has made the call of {@code z.runNote} that this thread handles. Empty
-   * if a server of an earlier release has checked the call.
+   * if the server that has checked the call does not know that paragraph.
    */
   public Optional<String> runner() {
     return Optional.ofNullable(relayed.get()).map(EventCall::getUser);

@@ -30,7 +30,7 @@ final class RunSetup {
   /** With {@link Mode#CALL}, the user of each paragraph that differs from that of the run. */
   Map<String, String> users = new HashMap<>();
 
-  /** Those of these users who had the right to run the note. Null in runs of earlier releases. */
+  /** Those of these users who had the right to run the note. */
   Set<String> runners = new HashSet<>();
 
   /** {@link Parameters} as JSON; null if there are none, or if they are too large. */
@@ -38,6 +38,11 @@ final class RunSetup {
 
   boolean encrypted;
   boolean tooLarge;
+
+  /** For Gson, so that a field which a record lacks has its initial value. */
+  RunSetup() {
+    this(null);
+  }
 
   RunSetup(Mode mode) {
     this.mode = mode;

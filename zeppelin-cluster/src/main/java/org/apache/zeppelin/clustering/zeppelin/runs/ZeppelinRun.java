@@ -478,7 +478,7 @@ public final class ZeppelinRun implements LocalRun {
     boolean checks = setup.permitted && (continued || setup.mode != RunSetup.Mode.CALL);
     Optional<AuthenticationInfo> actor =
         Optional.ofNullable(setup.users.get(paragraphId))
-            .filter(name -> continued && setup.runners != null && setup.runners.contains(name))
+            .filter(name -> continued && setup.runners.contains(name))
             .map(runs.rights()::withPresentRoles);
     return Stream.concat(checks ? Stream.of(user) : Stream.empty(), actor.stream())
         .filter(checked -> !runs.rights().mayRun(note.getId(), checked))

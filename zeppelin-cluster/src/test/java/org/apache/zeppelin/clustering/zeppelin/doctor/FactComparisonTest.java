@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.doctor;
 
-import static org.junit.Assert.assertEquals;
 
 import java.util.Map;
 import java.util.Set;
@@ -100,22 +99,5 @@ public class FactComparisonTest {
             HERE.users,
             "",
             ""));
-  }
-
-  /** Release 0.2.0 has the text as it was typed, and this one has no text for a default. */
-  @Test
-  public void onlyTheMeaningOfASettingIsCompared() {
-    String key = "zeppelin.cluster.session.timeout.ms";
-    Facts unset = new Facts("a:1", "", Map.of(), Map.of(key, ""), Set.of(), "", "", "", "");
-    Map.of("5000", 0, "5 s", 0, "6000", 1, "long", 1)
-        .forEach(
-            (text, problems) -> {
-              Findings findings = new Findings();
-              FactComparison.compare(
-                  unset,
-                  new Facts("b:1", "", Map.of(), Map.of(key, text), Set.of(), "", "", "", ""),
-                  findings);
-              assertEquals(text, (int) problems, findings.problems().size());
-            });
   }
 }
