@@ -38,6 +38,7 @@
     <!-- The jar runs in Zeppelin's JVM. Zeppelin's image has Java 11, and Hadoop 3.3 and Spark 3.5
          do not work on Java 25. -->
     <maven.compiler.release>11</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <!-- Versions of Zeppelin, libraries and plugins. -->
     <zeppelin.version>0.10.0</zeppelin.version>
     <!-- The first release with a published zeppelin-interpreter-shaded. -->
@@ -94,6 +95,7 @@
     <!-- Without the profile "full", a build runs the tests that answer within minutes. -->
     <test.excluded>org.apache.zeppelin.clustering.Slow</test.excluded>
     <test.included/>
+    <maven.test.skip>false</maven.test.skip>
     <!-- Further JVM options, and JUnit listeners, for the tests of a module. -->
     <test.options/>
     <test.listeners/>
@@ -269,6 +271,31 @@
                     </fileset>
                     <globmapper from="*" to="${project.build.directory}/*"/>
                   </touch>
+                </target>
+              </configuration>
+            </execution>
+            <execution>
+              <!-- Compiles the classes with @ForJava11 again. A module with such classes sets the
+                   phase. -->
+              <id>test-classes-for-java-11</id>
+              <phase>none</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <skip>${maven.test.skip}</skip>
+                <target>
+                  <delete dir="${project.build.directory}/java11"/>
+                  <mkdir dir="${project.build.directory}/java11"/>
+                  <javac srcdir="${project.build.testSourceDirectory}" sourcepath="" destdir="${project.build.directory}/java11" release="11" debug="true" encoding="UTF-8" classpathref="maven.test.classpath" includeantruntime="false">
+                    <containsregexp expression="^@ForJava11$"/>
+                    <compilerarg value="-proc:none"/>
+                  </javac>
+                  <copy todir="${project.build.testOutputDirectory}" overwrite="true">
+                    <fileset dir="${project.build.directory}/java11">
+                      <different targetdir="${project.build.testOutputDirectory}"/>
+                    </fileset>
+                  </copy>
                 </target>
               </configuration>
             </execution>

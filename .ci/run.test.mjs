@@ -33,6 +33,7 @@ The sample has no Python.
 const JAVA = `
 name=\${!#}; name=\${name##*.}
 printf '%s\\n' "$*" >"$STAGE/$name.arguments"
+echo "$name \${SERVER_JAVA_HOME:-own}" >>"$STAGE/javas"
 touch "$STAGE/running/$name"
 echo "$name" >>"$STAGE/ran"
 try=$(grep -cxF "$name" "$STAGE/ran")
@@ -297,16 +298,21 @@ describe('.ci/run', {concurrency: 4}, () => {
     assert.doesNotMatch(options('SparkIT'), /rolling/);
   });
 
-  it('gives Java 17 only to the classes that need it', async (t) => {
+  it('gives an older Java only to the servers of the classes that name it', async (t) => {
     const repository = new Repository(t);
-    repository.write('.ci/groups', `${GROUPS}:java-17 AIT\nhadoop BIT\n`);
+    repository.write('.ci/groups', `${GROUPS}:java-17 AIT\nhadoop BIT\n:java-11 CIT\n`);
     repository.download('0.12.1');
-    repository.program('old/bin/java', 'echo "${!#} $JAVA_HOME" >>"$STAGE/old"');
-    const home = path.join(repository.dir, 'old');
-    await repository.run(0, ['faults'], {JAVA_17_HOME: home});
-    const real = 'org.apache.zeppelin.clustering.real';
-    assert.deepEqual(repository.lines('old'), [`${real}.AIT ${home}`, `${real}.BIT ${home}`]);
-    assert.deepEqual(repository.lines('ran'), OTHERS.slice(2));
+    await repository.run(0, ['faults'], {JAVA_11_HOME: '/11', JAVA_17_HOME: '/17', SERVER_JAVA_HOME: '/8'});
+    assert.deepEqual(repository.lines('javas'),
+      ['AIT /17', 'BIT /17', 'CIT /11', 'DIT own', 'EIT own', 'FIT own']);
+  });
+
+  it('runs a unit test itself on the Java that it names', async (t) => {
+    const repository = new Repository(t);
+    repository.write('.ci/groups', `${GROUPS}:java-17 notes.SlowTest\n`);
+    repository.program('old/bin/java', 'echo "${!#}" >>"$STAGE/old"');
+    await repository.run(0, ['storage'], {JAVA_17_HOME: path.join(repository.dir, 'old')});
+    assert.deepEqual(repository.lines('old'), ['org.apache.zeppelin.clustering.notes.SlowTest']);
   });
 
   it('installs the generator only for a run that builds the site', async (t) => {

@@ -36,7 +36,7 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                    yarn       as spark, in cluster mode with one executor. Both sides run on
                               machines, with a real Hadoop. Needs root, and the launcher for YARN
                  cold, spark and yarn need SPARK_HOME, and --zeppelin with a release that has %spark.
-                 Spark 3.5 needs Java 17 in JAVA_HOME
+                 Spark 3.5 needs Java 17 in SERVER_JAVA_HOME
   pages          Chromium opens a note of 60 paragraphs through nginx and HAProxy: bytes of the first
                  visit, and its processor time for that and for a rename; compared with one plain
                  Zeppelin. Needs chromedriver, nginx, haproxy and --zeppelin with 0.12 or later

@@ -72,7 +72,7 @@ for up:
   --hadoop         with --machines: an empty HDFS and YARN run on the further machine "hadoop", which
                    cannot see the files of the servers. Its disk is DIR/hadoop. All machines have
                    Hadoop's client, and the Spark of SPARK_HOME. Needs --zeppelin with its plugins,
-                   and Java 17 in JAVA_HOME
+                   and Java 17 in SERVER_JAVA_HOME
   --kerberos       with --hadoop: that machine has a KDC, and YARN checks ACLs. The servers get the
                    keytab of the principal zeppelin, which may impersonate all users
   --subnet S       with --machines: 0 to 255 (default: that of the earlier cluster, or a free one)
@@ -92,6 +92,7 @@ for drain:
 for logs:
   --follow         keep showing new lines
 
+SERVER_JAVA_HOME names the JDK of the servers (default: JAVA_HOME). It needs Java 11 or newer.
 ZEPPELIN_MEM (default -Xmx512m) and ZEPPELIN_JAVA_OPTS set the JVM options of the servers.
 ZEPPELIN_INTP_MEM (default -Xmx256m) and ZEPPELIN_INTP_JAVA_OPTS set those of the interpreter
 processes. {n} in the two _OPTS is replaced by the number of the server.
@@ -486,10 +487,9 @@ start_server() {
     start_on_machine "$1"
     return
   fi
-  local n=$1 here java=java class_path log options=() variable pid within=() module group
+  local n=$1 here java class_path log options=() variable pid within=() module group
   here=$(server_dir "$n")
-  [[ -z ${JAVA_HOME:-} ]] || java=$JAVA_HOME/bin/java
-  command -v "$java" >/dev/null || fail "$java not found: install JDK 25, or set JAVA_HOME"
+  java=$(java_home)
   log=$here/logs/zeppelin.log
   class_path="$here/conf:$zeppelin/lib/*"
   [[ ! -d $zeppelin/lib/interpreter ]] || class_path+=":$zeppelin/lib/interpreter/*"
@@ -536,6 +536,7 @@ start_server() {
         export "${variable//'{port}'/$(http_port "$n")}"
       done <"$storage/environment"
     fi
+    export JAVA_HOME=$java PATH=$java/bin:$PATH
     export ZEPPELIN_HOME=$zeppelin ZEPPELIN_CONF_DIR=$here/conf ZEPPELIN_LOG_DIR=$here/logs
     export ZEPPELIN_PID_DIR=$here/run ZEPPELIN_IDENT_STRING=n$n
     ZEPPELIN_LOCAL_IP=$(process_host "$n")
@@ -543,7 +544,7 @@ start_server() {
     export ZEPPELIN_WAR_TEMPDIR=$here/webapps
     export ZEPPELIN_INTP_JAVA_OPTS="-Dzeppelin.cluster.dev=$dir $intp_options"
     export ZEPPELIN_INTP_MEM=$intp_mem
-    exec ${within[@]+"${within[@]}"} setsid "$java" "${options[@]}" -cp "$class_path" \
+    exec ${within[@]+"${within[@]}"} setsid "$java/bin/java" "${options[@]}" -cp "$class_path" \
       org.apache.zeppelin.server.ZeppelinServer </dev/null >>"$here/logs/console.log" 2>&1
   ) &
   pid=$!

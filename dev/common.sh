@@ -31,3 +31,12 @@ maven() {
   trap - INT TERM
   wait "$pid" || fail "Maven failed: see its error above"
 }
+
+# Prints the folder of the servers' JDK.
+java_home() {
+  local home=${SERVER_JAVA_HOME:-${JAVA_HOME:-}} java
+  java=$(command -v "${home:+$home/bin/}java") ||
+    fail "${home:+$home/bin/}java not found: install a JDK, or set SERVER_JAVA_HOME"
+  java=$(readlink -f -- "$java")
+  printf '%s' "${java%/bin/java}"
+}

@@ -78,7 +78,7 @@ java=java
 [[ -z ${JAVA_HOME:-} ]] || java=$JAVA_HOME/bin/java
 
 maven 'Building'
-[[ $kind != yarn ]] || export JAVA_HOME=$JAVA_17_HOME
+[[ $kind != yarn ]] || export SERVER_JAVA_HOME=$JAVA_17_HOME
 
 # Without the C2 compiler, three servers on one machine start in about half the time.
 export ZEPPELIN_JAVA_OPTS=${ZEPPELIN_JAVA_OPTS--XX:TieredStopAtLevel=1}

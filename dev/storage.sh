@@ -11,7 +11,7 @@ usage: dev/storage.sh up s3|hdfs DIR
        dev/storage.sh down DIR
 
 "up" starts an empty storage on a machine that cannot see the files of this host, and prints its
-address. It needs root, and hdfs needs Java 17 in JAVA_HOME.
+address. It needs root, and hdfs needs Java 17 in SERVER_JAVA_HOME.
 DIR is an absolute path for its disk and its log. Give this folder to
 'dev/cluster.sh up --storage', together with Zeppelin's settings for the storage.
 

@@ -29,7 +29,7 @@ Exit status: 0 without differences, 1 with differences, 2 if the comparison fail
 
 Some groups run only with a release that has their interpreter, and with these environment
 variables: sql needs JDBC_URL (a PostgreSQL database), spark needs SPARK_HOME, pyspark also
-PYSPARK_PYTHON, and flink needs FLINK_HOME. Spark 3.5 needs Java 17 in JAVA_HOME.
+PYSPARK_PYTHON, and flink needs FLINK_HOME. Spark 3.5 needs Java 17 in SERVER_JAVA_HOME.
 
 Needs a build: mvn -DskipTests package. The ignored differences and their reasons are in
 system-tests/src/test/java/org/apache/zeppelin/clustering/transcript/Rules.java,

@@ -117,6 +117,10 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <id>test-classes-for-java-11</id>
+            <phase>process-test-classes</phase>
+          </execution>
+          <execution>
             <id>options-of-test-jvm</id>
             <phase>package</phase>
           </execution>

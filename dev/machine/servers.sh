@@ -38,14 +38,6 @@ machine_conf() {
   fi
 }
 
-java_home() {
-  local java
-  java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java") ||
-    fail "java not found: install a JDK, or set JAVA_HOME"
-  java=$(readlink -f -- "$java")
-  printf '%s' "${java%/bin/java}"
-}
-
 # on_machine N [NAME=VALUE]... COMMAND...: runs a command as the user, on the disk.
 on_machine() {
   local java disk=$machine_disk folders

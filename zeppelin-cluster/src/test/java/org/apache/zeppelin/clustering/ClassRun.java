@@ -14,6 +14,7 @@ import org.junit.runner.notification.RunListener;
  * "skipped". The argument is {@code CLASS}, {@code CLASS#METHOD}, or {@code CLASS#!METHOD} for the
  * other methods. The exit status is 1 if a case fails, or if there is no case.
  */
+@ForJava11
 public final class ClassRun extends RunListener {
 
   private ClassRun() {}

@@ -71,7 +71,7 @@ public class AdministratorIT extends InstallScripts {
     environment.putAll(
         Map.of(
             "JAVA_HOME",
-            System.getProperty("java.home"),
+            Launcher.JAVA,
             "ZEPPELIN_HOME",
             home.toString(),
             "ZEPPELIN_PORT",
@@ -365,7 +365,7 @@ public class AdministratorIT extends InstallScripts {
             "cd \"$0\"/lib; for f in *.jar; do [ ! -L $f ] || cp --remove-destination \"$(readlink -f $f)\" $f; done",
             home));
     String jar = home.resolve("lib").resolve(modules().get(0)).toString();
-    String java = System.getProperty("java.home") + "/bin/java";
+    String java = Launcher.JAVA + "/bin/java";
     assertHas(
         run(command("runuser", "-u", "nobody", "--", java, "-jar", jar, "doctor", home)).said,
         log + " belongs to the user root",

@@ -131,7 +131,7 @@ final class CommandLine {
 
   static List<String> command(String... arguments) {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(Path.of(Launcher.JAVA, "bin", "java").toString());
     command.addAll(List.of(RealCluster.FAST_START.split(" ")));
     command.addAll(List.of("-jar", System.getProperty("cluster.jar")));
     command.addAll(List.of(arguments));

@@ -340,7 +340,7 @@ public class CronCases {
           List.of(
               "env",
               "ZEPPELIN_CONF_DIR=" + SHARED.dir().resolve("n3/conf"),
-              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+              Path.of(Launcher.JAVA, "bin", "java").toString(),
               "-jar",
               System.getProperty("cluster.jar"),
               "doctor",

@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.ForJava11;
 
 /** A Java agent that damages the JVM of a test's server from inside. */
+@ForJava11
 public final class FaultAgent {
 
   static final String HEAP = "heap";

@@ -159,7 +159,7 @@ public class FirewallAndSystemdCases {
             "ExecStopPost=sed -i s/^wrong=/cluster=/ " + DISK + "/raft/member",
             "ExecStopPost=/bin/sh -c 'echo $$EXIT_STATUS >>" + DISK + "/exits'",
             "StandardOutput=append:" + DISK + "/logs/service.log",
-            "Environment=ZEPPELIN_HOME=/opt/zeppelin JAVA_HOME=" + System.getProperty("java.home"),
+            "Environment=ZEPPELIN_HOME=/opt/zeppelin JAVA_HOME=" + Launcher.JAVA,
             "Environment=ZEPPELIN_CONF_DIR=" + DISK + "/conf ZEPPELIN_LOG_DIR=" + DISK + "/logs",
             "Environment=ZEPPELIN_PID_DIR=" + DISK + "/run ZEPPELIN_IDENT_STRING=n" + home,
             "Environment='ZEPPELIN_JAVA_OPTS=" + RealCluster.FAST_START + "'"));

@@ -62,7 +62,7 @@ final class Jvm {
   }
 
   private String ask(String command) throws IOException, InterruptedException {
-    Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+    Path jcmd = Path.of(Launcher.JAVA, "bin", "jcmd");
     return Shell.run(jcmd.toString(), String.valueOf(pid), command);
   }
 }

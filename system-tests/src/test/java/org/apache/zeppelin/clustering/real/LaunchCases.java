@@ -80,7 +80,7 @@ public class LaunchCases {
     assumeFalse(
         "only the script of a release has the downloader",
         System.getProperty("cluster.zeppelin", "").isEmpty());
-    Path java = home("java", "exec '" + System.getProperty("java.home") + "/bin/java' \"$@\"");
+    Path java = home("java", "exec '" + Launcher.JAVA + "/bin/java' \"$@\"");
     JsonObject library = new JsonObject();
     Path jar = Files.writeString(FOLDER.getRoot().toPath().resolve("library.jar"), "content");
     library.addProperty("groupArtifactVersion", jar.toString());

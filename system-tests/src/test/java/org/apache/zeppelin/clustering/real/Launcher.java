@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 
 /**
@@ -20,6 +21,17 @@ public final class Launcher {
 
   /** For servers with the defaults of the module. */
   public static final Launcher USUAL = with();
+
+  /** Names the JDK of the servers for the scripts in {@code dev}. The default is JAVA_HOME. */
+  static final String JAVA_VARIABLE = "SERVER_JAVA_HOME";
+
+  /** The JDK of the servers, their interpreter processes and the command line. */
+  static final String JAVA =
+      Stream.of(JAVA_VARIABLE, "JAVA_HOME")
+          .map(name -> System.getenv().getOrDefault(name, ""))
+          .filter(home -> !home.isEmpty())
+          .findFirst()
+          .orElse(System.getProperty("java.home"));
 
   /** The Zeppelin to test, from {@code -Dcluster.zeppelin=DIR}. Empty for the one of the build. */
   private static final String ZEPPELIN = System.getProperty("cluster.zeppelin", "");

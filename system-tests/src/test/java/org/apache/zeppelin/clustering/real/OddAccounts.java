@@ -3,8 +3,10 @@ package org.apache.zeppelin.clustering.real;
 
 import java.util.List;
 import org.apache.shiro.realm.SimpleAccountRealm;
+import org.apache.zeppelin.clustering.ForJava11;
 
 /** Adds accounts that a directory can have, but the syntax of shiro.ini cannot. Servers load it. */
+@ForJava11
 public final class OddAccounts {
 
   /**

@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 
 import java.beans.Expression;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.net.URLConnection;
@@ -35,7 +36,7 @@ public class OidcTimeoutIT {
     ClassLoader usual = Thread.currentThread().getContextClassLoader();
     try (RenewingProvider provider = new RenewingProvider();
         URLClassLoader libraries = libraries()) {
-      List<URLConnection> connections = recordConnections(new URL(provider.issuer()));
+      List<URLConnection> connections = recordConnections(URI.create(provider.issuer()).toURL());
       Thread.currentThread().setContextClassLoader(libraries);
 
       renewAToken(clientOfTheExample(provider.issuer()));
@@ -69,6 +70,7 @@ public class OidcTimeoutIT {
   }
 
   /** The connections are real: an earlier URL passes the JDK's handler on to those based on it. */
+  @SuppressWarnings("deprecation") // Only the constructor passes a handler on.
   private static List<URLConnection> recordConnections(URL earlier) {
     List<URLConnection> connections = new ArrayList<>();
     URLStreamHandler recorder =

@@ -6,8 +6,10 @@ import org.apache.shiro.authc.AuthenticationInfo;
 import org.apache.shiro.authc.AuthenticationToken;
 import org.apache.shiro.authc.SimpleAuthenticationInfo;
 import org.apache.shiro.realm.Realm;
+import org.apache.zeppelin.clustering.ForJava11;
 
 /** A site's realm whose principal cannot be shared. Servers load it; it has only the user own. */
+@ForJava11
 public final class OwnRealm implements Realm {
 
   @Override

@@ -25,7 +25,7 @@ public class PamIT extends CompanyLogin {
 
   @Override
   Map<String, String> variables() {
-    return Map.of("JAVA_HOME", system().toString());
+    return Map.of(Launcher.JAVA_VARIABLE, system().toString());
   }
 
   @Override
@@ -53,15 +53,11 @@ public class PamIT extends CompanyLogin {
             "#!/bin/sh",
             // A confined process cannot mount.
             "[ -z \"$ZEPPELIN_CLUSTER_LAUNCHED_BY\" ] || exec '"
-                + System.getProperty("java.home")
+                + Launcher.JAVA
                 + "/bin/java' \"$@\"",
             "exec unshare --mount sh -ec 'for name in pam.d passwd shadow group; do",
             "  mount --bind \"$0/$name\" \"/etc/$name\"",
-            "done; exec \"$@\"' '"
-                + system
-                + "' '"
-                + System.getProperty("java.home")
-                + "/bin/java' \"$@\""));
+            "done; exec \"$@\"' '" + system + "' '" + Launcher.JAVA + "/bin/java' \"$@\""));
     assertTrue(java.toFile().setExecutable(true));
 
     String own = OwnRealm.class.getName().replace('.', '/') + ".class";

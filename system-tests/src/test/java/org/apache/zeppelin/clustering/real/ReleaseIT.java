@@ -28,7 +28,7 @@ import org.junit.runners.Parameterized;
  * -Pcluster}. Each runs on three machines as a package does: its home belongs to root, and its data
  * are in /var/lib. CONTRIBUTING.md has the command.
  *
- * <p>{@code -Dcluster.java} names the JDK of the servers, {@code -Dcluster.interpreter.java} that
+ * <p>{@code SERVER_JAVA_HOME} names the JDK of the servers, {@code -Dcluster.interpreter.java} that
  * of the Python interpreter, and {@code -Dcluster.python} the program {@code python}. The machines
  * see only paths below {@code /usr}. Zeppelin 0.10.0 needs Python 3.7 or older, and 0.10.1 needs
  * 3.9 or older.
@@ -42,9 +42,8 @@ public class ReleaseIT {
   private static final int SERVERS = 3;
   private static final String RELEASES =
       System.getProperty("cluster.releases", System.getProperty("cluster.zeppelin", ""));
-  private static final String JAVA =
-      System.getProperty("cluster.java", System.getProperty("java.home"));
-  private static final String PROCESS_JAVA = System.getProperty("cluster.interpreter.java", JAVA);
+  private static final String PROCESS_JAVA =
+      System.getProperty("cluster.interpreter.java", Launcher.JAVA);
   private static final String PYTHON = System.getProperty("cluster.python", "python");
 
   private static Path dir;
@@ -76,7 +75,6 @@ public class ReleaseIT {
             .up(
                 dir,
                 SERVERS,
-                Map.of("JAVA_HOME", JAVA),
                 "--machines",
                 "--zeppelin",
                 release,

@@ -6,12 +6,14 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.interpreter.InterpreterInfoSaving;
 import org.apache.zeppelin.notebook.NotebookAuthorizationInfoSaving;
 import org.apache.zeppelin.storage.ConfigStorage;
 
 /** Stands in for a configuration on HDFS: its files are where only this class finds them. */
+@ForJava11
 public final class RemoteConfigStorage extends ConfigStorage {
 
   static final String SETTING =

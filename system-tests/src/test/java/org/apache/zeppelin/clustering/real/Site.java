@@ -27,7 +27,7 @@ final class Site implements Closeable {
   static final List<String> SERVERS = List.of("host1", "host2", "host3");
 
   private static final String ADMIN = "admin";
-  private static final String JAVA = System.getProperty("java.home");
+  private static final String JAVA = Launcher.JAVA;
   private static final String SCRIPT = Released.ROOT.resolve("dev/machine/site.sh").toString();
   private static final String ZEPPELIN = System.getProperty("cluster.zeppelin", "");
 

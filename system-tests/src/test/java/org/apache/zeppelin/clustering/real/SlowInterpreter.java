@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -30,6 +31,7 @@ import org.apache.zeppelin.interpreter.InterpreterResult;
  *   <li>{@code fail}, as the first line: fails with the other lines as its result
  * </ul>
  */
+@ForJava11
 public final class SlowInterpreter extends Interpreter {
 
   private static final long POLL_MILLIS = 50;

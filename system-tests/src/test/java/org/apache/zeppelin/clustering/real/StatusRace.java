@@ -8,11 +8,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import net.bytebuddy.agent.builder.AgentBuilder;
 import net.bytebuddy.asm.Advice;
+import org.apache.zeppelin.clustering.ForJava11;
 
 /**
  * Agent for an interpreter process that starts each job between two readings of its status in
  * {@code Job.isTerminated}. It only orders two threads, as the operating system does by chance.
  */
+@ForJava11
 public final class StatusRace {
 
   /** Released when a thread has read PENDING. */

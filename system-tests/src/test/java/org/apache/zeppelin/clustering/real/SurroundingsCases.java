@@ -287,7 +287,7 @@ public class SurroundingsCases {
   private static String execStop(int server) throws Exception {
     String bin = Path.of(System.getProperty("cluster.script")).getParent().toString();
     List<String> command = new ArrayList<>(List.of("env", "ZEPPELIN_CONF_DIR=" + conf(server)));
-    command.add("JAVA_HOME=" + System.getProperty("java.home"));
+    command.add("JAVA_HOME=" + Launcher.JAVA);
     command.add("JAVA_TOOL_OPTIONS=" + RealCluster.FAST_START + " -Djdk.net.hosts.file=" + hosts);
     for (String word : dropIn("ExecStop").replaceAll("^-| \\$AT_SHUTDOWN", "").split(" ", -1)) {
       command.add(
@@ -409,7 +409,7 @@ public class SurroundingsCases {
   }
 
   private static String tool(String name) {
-    return Path.of(System.getProperty("java.home"), "bin", name).toString();
+    return Path.of(Launcher.JAVA, "bin", name).toString();
   }
 
   private static Path conf(int server) {

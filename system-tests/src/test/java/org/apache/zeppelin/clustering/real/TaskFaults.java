@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.apache.zeppelin.clustering.hooks.ClusterHooks;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -25,6 +26,7 @@ import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
  * Agent for a running server that plants failures in each task of its reconciler. It is loaded
  * twice with the path of a file, which gets the tasks that do not behave: to break, and to mend.
  */
+@ForJava11
 public final class TaskFaults {
 
   private static final List<String> BAD_KEYS = List.of("planted-exception", "planted-error");

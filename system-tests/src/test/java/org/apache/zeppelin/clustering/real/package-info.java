@@ -47,8 +47,8 @@
  *
  * <ul>
  *   <li>{@code dev/cluster.sh up --machines --hadoop} starts HDFS and YARN, also with Kerberos.
- *       {@code HadoopIT} needs {@code SPARK_HOME}, {@code JAVA_17_HOME}, {@code
- *       -Djvm="$JAVA_17_HOME/bin/java"} and {@code -Dcluster.zeppelin=DIR}.
+ *       {@code HadoopIT} needs {@code SPARK_HOME}, Java 17 in {@code SERVER_JAVA_HOME}, and {@code
+ *       -Dcluster.zeppelin=DIR}.
  *   <li>{@code RemoteStorage} starts S3 or HDFS for notes, behind a relay that can refuse or delay
  *       calls, as in {@code CopyUpgradeIT}.
  *   <li>{@code dev/rig.sh} starts Docker and Kubernetes, in a box without a way out, as in {@code

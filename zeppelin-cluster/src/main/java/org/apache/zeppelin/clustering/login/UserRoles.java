@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.login;
 import com.google.common.base.Throwables;
 import com.google.common.base.Ticker;
 import com.google.common.cache.CacheBuilder;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -140,7 +140,7 @@ public final class UserRoles implements AutoCloseable {
         };
     return CacheBuilder.newBuilder()
         .ticker(ticker)
-        .expireAfterWrite(maxAgeNanos, TimeUnit.NANOSECONDS)
+        .expireAfterWrite(Duration.ofNanos(maxAgeNanos))
         .<Object, AuthorizationInfo>build()
         .asMap();
   }

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 
 /** Compares a replicated state with the {@link Schema}. Replicas accept any key below lock/. */
+@ForJava11
 public final class SchemaCheck {
 
   private SchemaCheck() {}

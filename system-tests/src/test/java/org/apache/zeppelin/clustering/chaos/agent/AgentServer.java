@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.SchemaCheck;
@@ -39,6 +40,7 @@ import org.apache.zeppelin.clustering.shaded.thrift.TBase;
  * undeclared or unreadable. Any other answer begins with {@code ERR}, and leaves the outcome of a
  * change unknown.
  */
+@ForJava11
 final class AgentServer {
 
   private static final long ANSWER_SECONDS = 20;

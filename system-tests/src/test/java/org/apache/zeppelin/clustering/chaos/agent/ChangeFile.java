@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -23,6 +24,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Session;
  * server applies, immediately and one per line. The fields are separated by tabs: {@code nanoTime,
  * index, kind, key, version, epoch}, and then the fields of this kind. Version 0 is a deletion.
  */
+@ForJava11
 final class ChangeFile implements MetadataListener {
 
   private final OutputStream out;

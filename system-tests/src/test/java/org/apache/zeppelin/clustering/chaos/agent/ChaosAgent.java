@@ -6,6 +6,7 @@ import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.ForJava11;
 
 /**
  * A second {@code -javaagent} for servers under test, which is never shipped. It gives access to
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
  * <p>The argument is {@code port,changes,suspended}: a port and two files. The agent listens on the
  * address in ZEPPELIN_LOCAL_IP.
  */
+@ForJava11
 public final class ChaosAgent {
 
   /** Begins the keys that the clients of the agent write. No table declares them. */

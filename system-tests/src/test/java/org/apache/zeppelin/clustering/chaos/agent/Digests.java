@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.apache.zeppelin.clustering.shaded.thrift.TBase;
 import org.apache.zeppelin.clustering.shaded.thrift.TFieldIdEnum;
 import org.apache.zeppelin.clustering.shaded.thrift.TUnion;
@@ -21,6 +22,7 @@ import org.apache.zeppelin.clustering.shaded.thrift.meta_data.FieldMetaData;
  * toString} can serve: both follow the order of a hash table, which depends on whether the struct
  * was decoded or copied. {@code toString} also shortens binary fields.
  */
+@ForJava11
 final class Digests {
 
   private Digests() {}

@@ -2,12 +2,14 @@
 package org.apache.zeppelin.clustering.chaos.agent;
 
 import java.lang.reflect.Field;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterHooks;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 
 /** Gets the metadata from the private fields of the module, which does not expose it. */
+@ForJava11
 final class Inside {
 
   private Inside() {}

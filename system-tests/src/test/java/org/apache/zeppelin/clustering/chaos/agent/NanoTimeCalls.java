@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.apache.zeppelin.clustering.chaos.clock.MachineClock;
 
 /**
@@ -19,6 +20,7 @@ import org.apache.zeppelin.clustering.chaos.clock.MachineClock;
  * Native code still uses the clock of the host, so {@code Thread.sleep}, {@code Object.wait} and
  * {@code LockSupport.parkNanos} return early after a suspension.
  */
+@ForJava11
 final class NanoTimeCalls implements ClassFileTransformer {
 
   /** Classes of the tool are not changed, because their times are compared across servers. */

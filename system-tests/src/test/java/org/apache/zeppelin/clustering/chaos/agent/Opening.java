@@ -7,9 +7,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 
 /** Waits for the metadata of the server, then records its changes and answers requests. */
+@ForJava11
 final class Opening {
 
   private static final long POLL_MILLIS = 20;

@@ -6,11 +6,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.apache.zeppelin.clustering.ForJava11;
 
 /**
  * A replacement for {@code System.nanoTime} that does not advance while the machine is suspended.
  * Classes of the JDK call it, too, so the boot class loader loads it, and it uses only the JDK.
  */
+@ForJava11
 public final class MachineClock {
 
   private static volatile ByteBuffer suspended = ByteBuffer.allocate(Long.BYTES);

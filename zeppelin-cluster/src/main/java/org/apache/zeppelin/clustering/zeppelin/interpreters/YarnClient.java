@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.security.PrivilegedExceptionAction;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
@@ -61,7 +61,7 @@ public final class YarnClient implements ResourceManager {
    */
   private final Cache<String, YarnConnection> owners =
       CacheBuilder.newBuilder()
-          .expireAfterAccess(OWNER_MINUTES, TimeUnit.MINUTES)
+          .expireAfterAccess(Duration.ofMinutes(OWNER_MINUTES))
           .<String, YarnConnection>removalListener(removed -> close(removed.getValue()))
           .build();
 

@@ -45,7 +45,7 @@ public class AsciiNotesTest {
   public void aLargeNoteNeedsMemoryOnlyForItsResult() {
     byte[] note = ("text".repeat(10) + Character.toString(0x4e2d)).repeat(100_000).getBytes(UTF_8);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long self = Thread.currentThread().getId();
+    long self = Thread.currentThread().threadId();
     long before = threads.getThreadAllocatedBytes(self);
     int result = NoteFiles.ascii(note).length;
     long used = threads.getThreadAllocatedBytes(self) - before;

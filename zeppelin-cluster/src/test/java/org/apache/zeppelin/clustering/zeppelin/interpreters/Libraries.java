@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zeppelin.clustering.ForJava11;
 
 /** Downloads jars that are not on the class path of the tests, once for a working tree. */
+@ForJava11
 public final class Libraries {
 
   private static final Path DEV = Path.of("../dev").toAbsolutePath().normalize();

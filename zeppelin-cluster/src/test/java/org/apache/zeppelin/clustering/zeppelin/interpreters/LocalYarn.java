@@ -19,12 +19,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.junit.rules.TemporaryFolder;
 
 /**
  * A real ResourceManager without nodes, so applications wait for ever. It has ACLs, and lists only
  * the applications that the caller may see. The user of this JVM may impersonate only "ann".
  */
+@ForJava11
 final class LocalYarn extends TemporaryFolder {
 
   static final String ADDRESS = "yarn.resourcemanager.address";

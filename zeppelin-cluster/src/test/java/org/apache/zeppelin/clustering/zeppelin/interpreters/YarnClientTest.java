@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.ForJava11;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.metadata.records.Application;
@@ -39,6 +40,7 @@ import org.junit.runners.Parameterized;
 /** Calls a real ResourceManager with the oldest and the newest client that Zeppelin has. */
 @Category(Slow.class)
 @RunWith(Parameterized.class)
+@ForJava11
 public class YarnClientTest {
 
   @ClassRule public static final LocalYarn YARN = new LocalYarn();

@@ -87,7 +87,7 @@ public class NoteBytesTest {
 
   private double allocatedPerByte() throws IOException {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long id = Thread.currentThread().getId();
+    long id = Thread.currentThread().threadId();
     long before = threads.getThreadAllocatedBytes(id);
     double length = NoteBytes.of(note, StandardCharsets.UTF_8).length;
     return (threads.getThreadAllocatedBytes(id) - before) / length;
