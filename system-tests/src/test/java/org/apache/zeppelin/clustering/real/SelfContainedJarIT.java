@@ -144,6 +144,9 @@ public class SelfContainedJarIT {
             "org.apache.ratis:ratis-server:",
             "org.apache.ratis:ratis-thirdparty-misc:",
             "net.bytebuddy:byte-buddy:",
+            "com.google.guava:guava:",
+            "commons-io:commons-io:",
+            "org.apache.commons:commons-text:",
             "info.picocli:picocli:",
             "io.github.hakky54:ayza:",
             "org.bouncycastle:bcprov-jdk18on:")) {
@@ -179,6 +182,14 @@ public class SelfContainedJarIT {
     assertTrue(
         entries.contains(
             "org/apache/zeppelin/clustering/shaded/bytebuddy/agent/builder/AgentBuilder.class"));
+  }
+
+  @Test
+  public void noClassUsesZeppelinsCopyOfALibraryInTheJar() throws Exception {
+    Pattern borrowed = Pattern.compile("(?<!/)(com/google/common|org/apache/commons/(io|text))/");
+    Map<String, String> classes = ownClasses(JAR);
+    classes.values().removeIf(file -> !borrowed.matcher(file).find());
+    assertEquals(Set.of(), classes.keySet());
   }
 
   /** With Java serialization, the sender of a message would choose the classes to instantiate. */

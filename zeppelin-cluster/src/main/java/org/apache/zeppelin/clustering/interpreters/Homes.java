@@ -214,13 +214,13 @@ final class Homes {
     MetadataView view = metadata.local();
     Optional<String> origin = HomeEntries.origin(view, scopes.noteId);
     return names(view, scopes)
-        .map(
+        .flatMap(
             name ->
-                view.row(Schema.HOMES, name)
+                view
+                    .row(Schema.HOMES, name)
                     .filter(entry -> entry.epoch() <= index || origin.equals(Optional.of(name)))
                     .flatMap(entry -> HomeEntries.machines(entry).stream().findFirst())
-                    .or(() -> ofOlderProcess(view, name, members.get())))
-        .flatMap(Optional::stream)
+                    .stream())
         .anyMatch(machine::equals);
   }
 

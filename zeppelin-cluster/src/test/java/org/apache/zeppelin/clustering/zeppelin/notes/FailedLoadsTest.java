@@ -148,7 +148,7 @@ public class FailedLoadsTest {
 
   private static boolean isBlockedBy(Thread waiting, Thread owner) {
     ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(waiting.threadId());
-    return info != null && info.getLockOwnerId() == owner.getId();
+    return info != null && info.getLockOwnerId() == owner.threadId();
   }
 
   @Test
