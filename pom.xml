@@ -68,7 +68,7 @@
     <plugin.dependency>3.11.0</plugin.dependency>
     <plugin.deploy>3.2.0</plugin.deploy>
     <plugin.enforcer>3.8.0</plugin.enforcer>
-    <plugin.enforcer.extra>1.14.0</plugin.enforcer.extra>
+    <plugin.enforcer.extra>1.15.0</plugin.enforcer.extra>
     <plugin.failsafe>3.7.0</plugin.failsafe>
     <plugin.install>3.2.0</plugin.install>
     <plugin.jar>3.5.1</plugin.jar>

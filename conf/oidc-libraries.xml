@@ -41,7 +41,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <configuration>
           <outputDirectory>${lib}</outputDirectory>
           <artifactItems>
@@ -73,12 +73,12 @@
             <artifactItem>
               <groupId>com.nimbusds</groupId>
               <artifactId>oauth2-oidc-sdk</artifactId>
-              <version>10.1</version>
+              <version>11.39.1</version>
             </artifactItem>
             <artifactItem>
               <groupId>com.nimbusds</groupId>
               <artifactId>content-type</artifactId>
-              <version>2.2</version>
+              <version>2.3</version>
             </artifactItem>
             <artifactItem>
               <groupId>com.nimbusds</groupId>
@@ -88,17 +88,17 @@
             <artifactItem>
               <groupId>com.nimbusds</groupId>
               <artifactId>nimbus-jose-jwt</artifactId>
-              <version>9.37.4</version>
+              <version>10.11.2</version>
             </artifactItem>
             <artifactItem>
               <groupId>net.minidev</groupId>
               <artifactId>json-smart</artifactId>
-              <version>2.5.2</version>
+              <version>2.6.1</version>
             </artifactItem>
             <artifactItem>
               <groupId>net.minidev</groupId>
               <artifactId>accessors-smart</artifactId>
-              <version>2.5.2</version>
+              <version>2.6.1</version>
             </artifactItem>
           </artifactItems>
         </configuration>
