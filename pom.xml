@@ -53,6 +53,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-text.version>1.15.0</commons-text.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
     <thrift.version>0.25.0</thrift.version>
     <bytebuddy.version>1.18.18-jdk5</bytebuddy.version>
     <picocli.version>4.7.7</picocli.version>

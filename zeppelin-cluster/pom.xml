@@ -122,6 +122,13 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- In unit tests, Zeppelin gets our Commons Text, which fails with its Commons Lang. -->
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-lang3</artifactId>
+      <version>${commons-lang3.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
       <scope>provided</scope>

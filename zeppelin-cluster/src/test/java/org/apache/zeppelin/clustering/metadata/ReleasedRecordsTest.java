@@ -12,6 +12,7 @@ import java.util.List;
 import org.apache.zeppelin.clustering.fixtures.ReleasedFiles;
 import org.apache.zeppelin.clustering.metadata.raft.StoredMetadata;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.junit.Rule;
 import org.junit.Test;
@@ -40,9 +41,21 @@ public class ReleasedRecordsTest {
 
       PutCommand again = writeAgain(table, sample.command());
 
-      assertEquals(name, sample.command().toString(), again.toString());
-      assertArrayEquals(name, sample.bytes, Codec.encode(again));
+      PutCommand expected = withoutUnreadMembers(sample.command());
+      assertEquals(name, expected.toString(), again.toString());
+      byte[] bytes = expected.equals(sample.command()) ? sample.bytes : Codec.encode(expected);
+      assertArrayEquals(name, bytes, Codec.encode(again));
     }
+  }
+
+  /** Release 0.6.0 writes this member of a run, but does not use it. */
+  private static PutCommand withoutUnreadMembers(PutCommand stored) {
+    PutCommand copy = stored.deepCopy();
+    if (Schema.RUNS.hasKey(copy.getKey())) {
+      LockEntry texts = copy.getValue().getLock();
+      texts.setOwner(texts.getOwner().replaceFirst("\"savesOwnValues\":(true|false),", ""));
+    }
+    return copy;
   }
 
   /** This also compares the session with the declaration. */

@@ -60,6 +60,7 @@ public class ResourceSamplerTest {
   }
 
   /** With a JVM that reports these totals, no free memory, and a load of 90%. */
+  @SuppressWarnings("deprecation") // The module is Java 11, which has only these methods.
   private ResourceSampler sampler(int processors, long memory) {
     OperatingSystemMXBean system = mock(OperatingSystemMXBean.class);
     when(system.getAvailableProcessors()).thenReturn(processors);
