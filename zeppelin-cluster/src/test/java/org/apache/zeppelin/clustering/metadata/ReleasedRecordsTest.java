@@ -50,11 +50,12 @@ public class ReleasedRecordsTest {
 
   /** Release 0.6.0 writes this member of a run, but does not use it. */
   private static PutCommand withoutUnreadMembers(PutCommand stored) {
-    PutCommand copy = stored.deepCopy();
-    if (Schema.RUNS.hasKey(copy.getKey())) {
-      LockEntry texts = copy.getValue().getLock();
-      texts.setOwner(texts.getOwner().replaceFirst("\"savesOwnValues\":(true|false),", ""));
+    if (!Schema.RUNS.hasKey(stored.getKey())) {
+      return stored;
     }
+    PutCommand copy = stored.deepCopy();
+    LockEntry texts = copy.getValue().getLock();
+    texts.setOwner(texts.getOwner().replaceFirst("\"savesOwnValues\":(true|false),", ""));
     return copy;
   }
 
