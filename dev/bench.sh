@@ -36,7 +36,7 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                    yarn       as spark, in cluster mode with one executor. Both sides run on
                               machines, with a real Hadoop. Needs root, and the launcher for YARN
                  cold, spark and yarn need SPARK_HOME, and --zeppelin with a release that has %spark.
-                 Spark 3.5 needs Java 17 in JAVA_HOME
+                 Spark 3.5 needs Java 17 in SERVER_JAVA_HOME
   crowd          500 connected pages of 20 users open one small note at once, and the slowest edit
                  of another note meanwhile: on a cluster of one server and of three; compared with
                  one plain Zeppelin. A crowd with a large note is the row readers of start

@@ -111,7 +111,7 @@ final class StatusLists {
     json.addProperty("since", ClusterApi.time(since));
   }
 
-  /** Adds what servers of older releases do not report. */
+  /** Adds the values that the server has measured so far. */
   private static void add(JsonObject json, ServerLoad load) {
     if (load.isSetDetails() && load.getDetails().isSetDiskCapacity()) {
       json.addProperty("diskFree", load.getDetails().getDiskFree());
@@ -314,7 +314,7 @@ final class StatusLists {
     return notes;
   }
 
-  /** Returns nothing if the owner has not reported yet, or has an older release. */
+  /** Returns nothing if the owner has not reported its notes yet. */
   private static Optional<NoteDetails> details(ServerLoad owner, String noteId) {
     return owner == null || !owner.isSetDetails() || !owner.getDetails().isSetNotes()
         ? Optional.empty()
