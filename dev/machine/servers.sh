@@ -109,8 +109,10 @@ boot_machine() {
 # The jar in the archive is replaced, because of --module and of builds that leave out the archive.
 install_on_machine() {
   local jar=$dir/module/$1/zeppelin-cluster.jar small=lib/zeppelin-cluster.process said
-  if [[ -f $jar ]]; then
-    # Processes then load the jar of --module too.
+  if [[ -f ${jar%/*}/${small##*/} ]]; then
+    machine run-as-root "$1" tee "$machine_archive/$small" <"${jar%/*}/${small##*/}" >/dev/null
+  elif [[ -f $jar ]]; then
+    # Processes of a release up to 0.6.0 then load the jar of --module too.
     machine run-as-root "$1" rm -f "$machine_archive/$small"
   else
     jar=$dir/module/zeppelin-cluster.jar

@@ -522,6 +522,8 @@ put_jars() {
   else
     # Up to release 0.6.0, processes can load the module in its place.
     put_link "$1" "$process_jar"
+    [[ $version == 0.[0-6].* ]] ||
+      say "$small is missing, so interpreter processes lose more in a failover: install from the archive"
   fi
 }
 

@@ -56,6 +56,10 @@ if $zeppelin_cluster_server; then
   fi
 fi
 
+# A process needs the module's small jar, also if the user's settings replace its class path.
+[[ ${ZEPPELIN_INTP_CLASSPATH:-} == *"${ZEPPELIN_CLUSTER_PROCESS_JAR:-}"* ]] ||
+  ZEPPELIN_INTP_CLASSPATH=${ZEPPELIN_INTP_CLASSPATH:-}:$ZEPPELIN_CLUSTER_PROCESS_JAR
+
 # A confined process has other directories, whatever the user's settings say.
 if [[ -n ${ZEPPELIN_CLUSTER_PROCESS_LOGS:-} ]]; then
   # shellcheck disable=SC2034 # used by interpreter.sh

@@ -81,6 +81,7 @@ final class CommandLine {
     environment.put("ZEPPELIN_HOME", zeppelinHome());
     environment.put("ZEPPELIN_CONF_DIR", dir.resolve("n" + server + "/conf").toString());
     environment.put("LC_ALL", "C.UTF-8");
+    environment.put("JAVA_HOME", Launcher.JAVA);
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(output, status, process.waitFor());

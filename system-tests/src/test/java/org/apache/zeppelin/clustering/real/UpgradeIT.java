@@ -70,10 +70,10 @@ public class UpgradeIT {
       assertProcessKept(pid);
       assertNotEquals(warmPid, bob.run(1, "%warm pid").success());
       assertFalse(ann.statusOfProcess("warm").get("warm").getAsBoolean());
+      String listed = "(?s).*without the small jar[^\n]*[: ]used-shared_process.*";
       String status =
-          ann.awaitText(
-              "the process of the last release", () -> status(cluster), "without the small jar");
-      assertTrue(status, status.contains("convenient): used-shared_process\n"));
+          ann.await("the older process", () -> status(cluster), text -> text.matches(listed));
+      assertFalse(status, status.matches(listed.replace("used-", "warm-")));
       String reason = ann.run(2, "%idle get missing").afresh;
       assertTrue(reason, reason.contains("without use"));
       useReleasedCommandLine(cluster);

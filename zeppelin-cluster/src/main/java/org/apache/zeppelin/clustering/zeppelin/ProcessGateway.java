@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessJars;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -98,6 +99,7 @@ final class ProcessGateway implements ClusterProcesses {
   public void launching(ExecRemoteInterpreterProcess process) {
     LaunchShortcuts.skipNeedlessDownload(process, configuration, settings.get(Settings.DIR));
     address.addTo(process.getEnv());
+    ProcessJars.keepIn(process.getEnv());
   }
 
   @Override

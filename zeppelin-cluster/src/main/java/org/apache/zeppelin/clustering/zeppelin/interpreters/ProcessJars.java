@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.confinement.RealPath;
 
 /** Puts the small jar on the class path of interpreter processes. */
-final class ProcessJars {
+public final class ProcessJars {
 
   /** The small jar. Its name is the same in all releases, so that an upgrade only replaces it. */
   static final String SMALL = "zeppelin-cluster.process";
@@ -23,7 +23,26 @@ final class ProcessJars {
   /** Zeppelin's start script adds all other entries to this variable. */
   private static final String CLASS_PATH = "ZEPPELIN_INTP_CLASSPATH";
 
+  /** The module's part of zeppelin-env.sh adds this again, after the site may have set the former. */
+  private static final String AGAIN = "ZEPPELIN_CLUSTER_PROCESS_JAR";
+
   private ProcessJars() {}
+
+  /**
+   * Keeps the jar in the environment that Zeppelin's launcher has made for a local process. Spark's
+   * launcher replaces the class path by {@code spark.driver.extraClassPath} of spark-defaults.conf.
+   */
+  public static void keepIn(Map<String, String> environment) {
+    small().ifPresent(jar -> keepIn(environment, jar));
+  }
+
+  static void keepIn(Map<String, String> environment, Path jar) {
+    if (LauncherPlace.isThisHost(environment)) {
+      environment.put(AGAIN, jar.toString());
+      environment.merge(
+          CLASS_PATH, jar.toString(), (all, ours) -> all.contains(ours) ? all : all + ":" + ours);
+    }
+  }
 
   /** Empty if the installation lacks it. */
   static Optional<Path> small() {
