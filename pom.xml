@@ -38,6 +38,7 @@
     <!-- The jar runs in Zeppelin's JVM. Zeppelin's image has Java 11, and Hadoop 3.3 and Spark 3.5
          do not work on Java 25. -->
     <maven.compiler.release>11</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <!-- Versions of Zeppelin, libraries and plugins. -->
     <zeppelin.version>0.10.0</zeppelin.version>
     <!-- The first release with a published zeppelin-interpreter-shaded. -->
@@ -47,6 +48,12 @@
     <spark.scala.version>2.13</spark.scala.version>
     <!-- Read the Javadoc of the package metadata.raft before an upgrade. -->
     <ratis.version>3.3.0</ratis.version>
+    <!-- Newer than the release that Ratis names, for the security fixes of Netty. -->
+    <ratis.thirdparty.version>1.1.2</ratis.thirdparty.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-text.version>1.15.0</commons-text.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
     <thrift.version>0.25.0</thrift.version>
     <bytebuddy.version>1.18.18-jdk5</bytebuddy.version>
     <picocli.version>4.7.7</picocli.version>
@@ -62,7 +69,7 @@
     <plugin.dependency>3.11.0</plugin.dependency>
     <plugin.deploy>3.2.0</plugin.deploy>
     <plugin.enforcer>3.8.0</plugin.enforcer>
-    <plugin.enforcer.extra>1.14.0</plugin.enforcer.extra>
+    <plugin.enforcer.extra>1.15.0</plugin.enforcer.extra>
     <plugin.failsafe>3.7.0</plugin.failsafe>
     <plugin.install>3.2.0</plugin.install>
     <plugin.jar>3.5.1</plugin.jar>
@@ -89,6 +96,7 @@
     <!-- Without the profile "full", a build runs the tests that answer within minutes. -->
     <test.excluded>org.apache.zeppelin.clustering.Slow</test.excluded>
     <test.included/>
+    <maven.test.skip>false</maven.test.skip>
     <!-- Further JVM options, and JUnit listeners, for the tests of a module. -->
     <test.options/>
     <test.listeners/>
@@ -190,6 +198,11 @@
         <version>${ratis.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-thirdparty-misc</artifactId>
+        <version>${ratis.thirdparty.version}</version>
+      </dependency>
+      <dependency>
         <groupId>net.bytebuddy</groupId>
         <artifactId>byte-buddy</artifactId>
         <version>${bytebuddy.version}</version>
@@ -259,6 +272,31 @@
                     </fileset>
                     <globmapper from="*" to="${project.build.directory}/*"/>
                   </touch>
+                </target>
+              </configuration>
+            </execution>
+            <execution>
+              <!-- Compiles the classes with @ForJava11 again. A module with such classes sets the
+                   phase. -->
+              <id>test-classes-for-java-11</id>
+              <phase>none</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <skip>${maven.test.skip}</skip>
+                <target>
+                  <delete dir="${project.build.directory}/java11"/>
+                  <mkdir dir="${project.build.directory}/java11"/>
+                  <javac srcdir="${project.build.testSourceDirectory}" sourcepath="" destdir="${project.build.directory}/java11" release="11" debug="true" encoding="UTF-8" classpathref="maven.test.classpath" includeantruntime="false">
+                    <containsregexp expression="^@ForJava11$"/>
+                    <compilerarg value="-proc:none"/>
+                  </javac>
+                  <copy todir="${project.build.testOutputDirectory}" overwrite="true">
+                    <fileset dir="${project.build.directory}/java11">
+                      <different targetdir="${project.build.testOutputDirectory}"/>
+                    </fileset>
+                  </copy>
                 </target>
               </configuration>
             </execution>

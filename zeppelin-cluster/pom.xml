@@ -78,6 +78,56 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
+    <!-- Zeppelin has older releases of the next three. The parent pom must not manage their versions,
+         because that would also change the Zeppelin of the tests. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>${guava.version}</version>
+      <exclusions>
+        <!-- Annotations, and an empty jar. -->
+        <exclusion>
+          <groupId>org.jspecify</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.j2objc</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.guava</groupId>
+          <artifactId>listenablefuture</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>${commons-io.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-text</artifactId>
+      <version>${commons-text.version}</version>
+      <exclusions>
+        <!-- The jar has only the Levenshtein distance, which does not need it. -->
+        <exclusion>
+          <groupId>org.apache.commons</groupId>
+          <artifactId>commons-lang3</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- In unit tests, Zeppelin gets our Commons Text, which fails with its Commons Lang. -->
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-lang3</artifactId>
+      <version>${commons-lang3.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
@@ -117,7 +167,7 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>ratis-server,ratis-thirdparty-misc,byte-buddy</includeArtifactIds>
+              <includeArtifactIds>ratis-server,ratis-thirdparty-misc,byte-buddy,guava,commons-io,commons-text</includeArtifactIds>
               <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/DEPENDENCIES</includes>
               <overWriteReleases>true</overWriteReleases>
               <stripVersion>true</stripVersion>
@@ -179,6 +229,22 @@
                   <pattern>picocli</pattern>
                   <shadedPattern>org.apache.zeppelin.clustering.shaded.picocli</shadedPattern>
                 </relocation>
+                <relocation>
+                  <pattern>com.google.common</pattern>
+                  <shadedPattern>org.apache.zeppelin.clustering.shaded.guava</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.google.thirdparty</pattern>
+                  <shadedPattern>org.apache.zeppelin.clustering.shaded.guava.thirdparty</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.commons.io</pattern>
+                  <shadedPattern>org.apache.zeppelin.clustering.shaded.commons.io</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.commons.text</pattern>
+                  <shadedPattern>org.apache.zeppelin.clustering.shaded.commons.text</shadedPattern>
+                </relocation>
               </relocations>
               <filters>
                 <filter>
@@ -194,6 +260,13 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>**/*.properties</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.commons:commons-text</artifact>
+                  <includes>
+                    <include>org/apache/commons/text/similarity/**</include>
+                    <include>META-INF/maven/**</include>
+                  </includes>
                 </filter>
                 <filter>
                   <artifact>*:*</artifact>
@@ -273,6 +346,10 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <id>test-classes-for-java-11</id>
+            <phase>process-test-classes</phase>
+          </execution>
+          <execution>
             <id>options-of-test-jvm</id>
             <phase>package</phase>
           </execution>
@@ -287,7 +364,7 @@
             <configuration>
               <target>
                 <mkdir dir="${project.build.directory}/java8"/>
-                <!-- Deletes the classes after a change or a failure: javac checks only its six files. -->
+                <!-- Deletes the classes after a change or a failure: javac checks only its one file. -->
                 <dependset>
                   <srcfileset dir="${project.build.sourceDirectory}"/>
                   <srcfilelist dir="${project.basedir}" files="pom.xml ../pom.xml"/>
@@ -295,7 +372,7 @@
                   <targetfilelist dir="${project.build.directory}" files="java8-${zeppelin.version}.done"/>
                 </dependset>
                 <javac srcdir="${project.build.sourceDirectory}" destdir="${project.build.directory}/java8" release="8" debug="true" encoding="UTF-8" classpathref="maven.compile.classpath" includeantruntime="false">
-                  <filename regex="(BackgroundWork|DeadPython|LaunchReport|ReceivedParagraphs|ReconnectedProcess|ResentOutput)\.java"/>
+                  <include name="**/ProcessChannel.java"/>
                   <compilerarg line="-proc:none -Xprefer:source -Xlint:-options"/>
                 </javac>
                 <touch file="${project.build.directory}/java8-${zeppelin.version}.done"/>
@@ -304,6 +381,19 @@
                     <different targetdir="${project.build.outputDirectory}"/>
                   </fileset>
                 </copy>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Servers and scripts look for the small jar beside the module. -->
+            <id>jar-beside-module</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="${project.build.directory}/process/${project.build.finalName}-process.jar" tofile="${project.build.directory}/zeppelin-cluster.process" overwrite="true"/>
               </target>
             </configuration>
           </execution>

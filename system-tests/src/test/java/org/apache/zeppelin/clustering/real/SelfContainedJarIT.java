@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertTrue;
 
@@ -60,7 +59,7 @@ public class SelfContainedJarIT {
     assertEquals(Set.of(), foreign);
   }
 
-  /** Needs the archive. It must have each Helium application, with all classes that this names. */
+  /** Needs the archive. It must have the channel, with all classes that this names. */
   @Test
   public void theJarForProcessesIsSmallCompleteAndForJava8() throws Exception {
     Path dev = Path.of(System.getProperty("cluster.script")).getParent();
@@ -73,15 +72,8 @@ public class SelfContainedJarIT {
     assertTrue(small.length() + " bytes", small.length() < 200_000);
 
     Map<String, String> classes = ownClasses(small);
-    Set<String> missing = new TreeSet<>();
-    ownClasses(JAR)
-        .forEach(
-            (type, file) -> {
-              if (file.contains("org/apache/zeppelin/helium/ApplicationContext")) {
-                missing.add(type);
-              }
-            });
-    assertFalse(missing.isEmpty());
+    Set<String> missing =
+        new TreeSet<>(Set.of("org/apache/zeppelin/clustering/zeppelin/release/ProcessChannel"));
     classes.forEach(
         (type, file) -> {
           assertEquals("major version of " + type, 52, file.charAt(7));
@@ -144,6 +136,9 @@ public class SelfContainedJarIT {
             "org.apache.ratis:ratis-server:",
             "org.apache.ratis:ratis-thirdparty-misc:",
             "net.bytebuddy:byte-buddy:",
+            "com.google.guava:guava:",
+            "commons-io:commons-io:",
+            "org.apache.commons:commons-text:",
             "info.picocli:picocli:",
             "io.github.hakky54:ayza:",
             "org.bouncycastle:bcprov-jdk18on:")) {
@@ -179,6 +174,14 @@ public class SelfContainedJarIT {
     assertTrue(
         entries.contains(
             "org/apache/zeppelin/clustering/shaded/bytebuddy/agent/builder/AgentBuilder.class"));
+  }
+
+  @Test
+  public void noClassUsesZeppelinsCopyOfALibraryInTheJar() throws Exception {
+    Pattern borrowed = Pattern.compile("(?<!/)(com/google/common|org/apache/commons/(io|text))/");
+    Map<String, String> classes = ownClasses(JAR);
+    classes.values().removeIf(file -> !borrowed.matcher(file).find());
+    assertEquals(Set.of(), classes.keySet());
   }
 
   /** With Java serialization, the sender of a message would choose the classes to instantiate. */

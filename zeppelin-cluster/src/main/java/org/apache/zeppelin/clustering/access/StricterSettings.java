@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.HadLoginsEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RightSettingsEntry;
 import org.apache.zeppelin.clustering.words.Words;
 
@@ -48,11 +49,14 @@ public final class StricterSettings {
 
   private final Metadata metadata;
   private final Map<String, String> own;
+  private final boolean anonymous;
 
   /**
    * @param own this server's values for the constants of this class, and for the admin role
+   * @param anonymous whether the administrator has given up the logins that the cluster had
    */
-  public StricterSettings(Metadata metadata, Map<String, String> own) {
+  public StricterSettings(Metadata metadata, Map<String, String> own, boolean anonymous) {
+    this.anonymous = anonymous;
     this.metadata = metadata;
     this.own = Map.copyOf(own);
   }
@@ -93,11 +97,24 @@ public final class StricterSettings {
 
   /** Why this server must serve nobody; empty if it may. The text names no other server. */
   public Optional<String> missingLogins() {
-    return !own.get(LOGINS).equals(PRESENT) && values(LOGINS).contains(PRESENT)
-        ? Optional.of(
-            "This server has no conf/shiro.ini, but other servers require a login. Copy the file to"
-                + " this server, and restart it")
-        : Optional.empty();
+    if (own.get(LOGINS).equals(PRESENT) || !requiresLogins(metadata.local())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "This server has no conf/shiro.ini, but the cluster requires a login. Copy the file to this"
+            + " server, and restart it. To open all notes to everybody instead, set "
+            + Settings.ANONYMOUS
+            + "=true on all servers");
+  }
+
+  /** True if a member has logins, or the cluster or its backup had them. */
+  public static boolean requiresLogins(MetadataView view) {
+    return view.has(Schema.HAD_LOGINS) || hasMemberWithLogins(view);
+  }
+
+  private static boolean hasMemberWithLogins(MetadataView view) {
+    return view.rows(Schema.RIGHT_SETTINGS).stream()
+        .anyMatch(row -> PRESENT.equals(row.value().getSettings().get(LOGINS)));
   }
 
   /**
@@ -143,6 +160,17 @@ public final class StricterSettings {
       return;
     }
     List<Command> commands = new ArrayList<>();
+    boolean logins = hasMemberWithLogins(view);
+    if (logins && !view.has(Schema.HAD_LOGINS)) {
+      if (view.supports(Schema.HAD_LOGINS)) {
+        commands.add(Schema.HAD_LOGINS.put(new HadLoginsEntry()));
+      } else if (!anonymous && !PRESENT.equals(own.get(LOGINS))) {
+        // Until the format is raised, only the former values show that the cluster had logins.
+        return;
+      }
+    } else if (!logins && anonymous && view.has(Schema.HAD_LOGINS)) {
+      commands.add(Schema.HAD_LOGINS.remove());
+    }
     RightSettingsEntry entry = new RightSettingsEntry(new TreeMap<>(own));
     if (view.value(Schema.RIGHT_SETTINGS, metadata.serverId()).filter(entry::equals).isEmpty()) {
       commands.add(Schema.RIGHT_SETTINGS.put(metadata.serverId(), entry));

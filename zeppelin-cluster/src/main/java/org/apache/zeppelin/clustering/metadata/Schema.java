@@ -38,12 +38,14 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
+import org.apache.zeppelin.clustering.metadata.wire.HadLoginsEntry;
 import org.apache.zeppelin.clustering.metadata.wire.HistoryCutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.IdleNoticeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LastUsedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LockOutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
+import org.apache.zeppelin.clustering.metadata.wire.MembersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NewSiteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
@@ -117,11 +119,25 @@ public final class Schema {
           .writtenBy("zeppelin.folders")
           .about("the site had no notes of its own before its paragraphs were confined");
 
+  public static final Table<HadLoginsEntry> HAD_LOGINS =
+      table("had/logins", struct(HadLoginsEntry.class))
+          .since(Format.REAL_FILES)
+          .backup(CARRIED)
+          .writtenBy("access")
+          .about("the cluster has had logins, so a server without them serves nobody");
+
   public static final Table<String> LEADER =
       table("lock/leader", text())
           .backup(DROPPED)
           .writtenBy("web")
           .about("the last leader, for the list of events");
+
+  public static final Table<MembersEntry> MEMBERS =
+      table("members/last", struct(MembersEntry.class))
+          .since(Format.REAL_FILES)
+          .backup(DROPPED)
+          .writtenBy("web")
+          .about("the last members, for the list of events");
 
   public static final Table<String> ZEPPELIN_LINE =
       table("lock/zeppelin-line", text())

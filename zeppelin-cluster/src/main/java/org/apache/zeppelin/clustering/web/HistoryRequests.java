@@ -24,7 +24,6 @@ import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
-import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.NoteVersions;
 import org.apache.zeppelin.clustering.storage.RecycleBin;
 
@@ -37,7 +36,9 @@ public final class HistoryRequests {
       ". Within two minutes, no running server has this in its data. It can remain in a note that"
           + " still has the text, in Zeppelin's log files, which have texts from REST calls and the"
           + " output of failed paragraphs, and in running interpreters, backups, clones, exported"
-          + " files, the Git mirror and the earlier versions of a bucket";
+          + " files, the Git mirror and the earlier versions of a bucket. Each server can have daily"
+          + " backups in the folder backups of zeppelin.cluster.dir, and the imported files in"
+          + " notebook/.before-cluster";
 
   private final Metadata metadata;
   private final Supplier<Notes> member;
@@ -92,16 +93,6 @@ public final class HistoryRequests {
     return notes;
   }
 
-  /** A server of the earlier release would keep the text in its log. */
-  private Notes purgeableNotes() {
-    Notes notes = notes();
-    if (!metadata.local().supports(Schema.PURGE)) {
-      throw new ServerChangeException(
-          "Nothing was deleted: finish the upgrade of all servers first");
-    }
-    return notes;
-  }
-
   Outcome versions(Request request) throws IOException {
     Notes notes = notes();
     String noteId = noteId(request);
@@ -126,7 +117,7 @@ public final class HistoryRequests {
 
   /** The word {@code all} must be given, so that a script with an empty id deletes nothing. */
   Outcome purge(Request request) throws IOException {
-    Notes notes = purgeableNotes();
+    Notes notes = notes();
     String noteId = noteId(request);
     Optional<String> id = Optional.of(request.part(1)).filter(given -> !given.equals("all"));
     if (!may(Right.READ, noteId, request)) {
@@ -177,11 +168,16 @@ public final class HistoryRequests {
                         .contains(filter))
             .sorted(Comparator.comparingLong(note -> -note.value().getRemovedMillis()))
             .collect(Collectors.toList());
+    NoteTree tree = metadata.local().notes();
     JsonArray notes = new JsonArray();
     for (Row<RemovedEntry> each :
         own.subList(0, Math.min(own.size(), RunRequests.limit(request)))) {
       long millis = each.value().getRemovedMillis();
-      JsonObject note = note(each.id(), RecycleBin.path(each.value()));
+      String path = RecycleBin.path(each.value());
+      JsonObject note = note(each.id(), path);
+      if (tree.noteAt(path).isPresent()) {
+        note.addProperty("freePath", tree.freePath(each.id(), path));
+      }
       note.addProperty("removed", ClusterApi.time(millis));
       note.addProperty("expires", ClusterApi.time(LongMath.saturatedAdd(millis, bin.keptMillis())));
       notes.add(note);
@@ -231,7 +227,7 @@ public final class HistoryRequests {
   }
 
   Outcome purgeRemoved(Request request) {
-    RecycleBin bin = purgeableNotes().recycleBin();
+    RecycleBin bin = notes().recycleBin();
     Optional<Row<RemovedEntry>> note = find(request, bin);
     while (note.isPresent() && !bin.purge(note.get())) {
       note = find(request, bin);

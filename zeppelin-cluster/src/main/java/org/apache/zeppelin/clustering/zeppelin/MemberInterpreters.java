@@ -152,8 +152,7 @@ final class MemberInterpreters implements AutoCloseable {
             services.metadata(),
             manager,
             groups,
-            new FormerProcesses(
-                configured.config().get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS), pods.isPresent()),
+            new FormerProcesses(configured.config().get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS)),
             versions,
             launches,
             links,
@@ -309,7 +308,7 @@ final class MemberInterpreters implements AutoCloseable {
             configured.config(),
             configured.config().get(Settings.CALL_TIMEOUT_MS)));
     services.servers().heartbeats().reportAttached(inPlace::attached);
-    SettingReadiness readiness = new SettingReadiness(manager, directory);
+    SettingReadiness readiness = new SettingReadiness(manager, directory, services.stricter());
     services.servers().heartbeats().reportNotReady(readiness::notReady);
     parts.add(
         new TakeoverCheck(
@@ -367,7 +366,7 @@ final class MemberInterpreters implements AutoCloseable {
         new TakeoverPorts(
             manager.getInterpreterEventServer().getHost(),
             manager.getInterpreterEventServer().getPort(),
-            services.settings().zeppelin().getInterpreterPortRange()));
+            services.settings().ports().processes()));
   }
 
   /** Whether the processes of this server keep running if it stops now. */

@@ -31,10 +31,45 @@ public class StricterSettingsTest {
   private final MetadataStatus status = mock(MetadataStatus.class);
 
   private StricterSettings server(String id, String publicNotes) {
+    return server(id, Map.of(StricterSettings.PUBLIC, publicNotes), false);
+  }
+
+  private StricterSettings server(String id, Map<String, String> values, boolean anonymous) {
     Metadata metadata = log.server(false);
     doReturn(id).when(metadata).serverId();
     doReturn(status).when(metadata).status();
-    return new StricterSettings(metadata, Map.of(StricterSettings.PUBLIC, publicNotes));
+    return new StricterSettings(metadata, values, anonymous);
+  }
+
+  /** Starts the server, and returns whether it serves users. */
+  private boolean start(String id, String logins, boolean anonymous) throws IOException {
+    StricterSettings server = server(id, Map.of(StricterSettings.LOGINS, logins), anonymous);
+    server.publish(folder.getRoot().toPath());
+    server.publish(folder.getRoot().toPath());
+    return server.missingLogins().isEmpty();
+  }
+
+  @Test
+  public void aClusterThatHadLoginsServesNobodyWithoutThemUntilItIsToldTo() throws IOException {
+    log.commit(Command.raiseFormat(new RaiseFormatCommand(Format.SAFE_DEFAULTS, "0.6.0")));
+    assertTrue(start("a", "missing", false));
+    assertTrue(start("a", StricterSettings.PRESENT, false));
+    assertTrue(start("b", StricterSettings.PRESENT, false));
+
+    // An upgrade that forgets the file.
+    assertFalse(start("a", "missing", false) || start("b", "missing", false));
+    log.commit(Command.raiseFormat(new RaiseFormatCommand(Format.REAL_FILES, "0.7.0")));
+    assertFalse(start("a", "missing", false) || start("b", "missing", false));
+
+    // A recovery under another name.
+    when(status.leading()).thenReturn(true);
+    when(status.servers()).thenReturn(List.of("c", "d"));
+    assertFalse(start("c", "missing", false));
+
+    assertTrue(start("d", StricterSettings.PRESENT, false));
+    assertFalse(start("c", "missing", true));
+    assertTrue(start("d", "missing", true));
+    assertTrue(start("c", "missing", false));
   }
 
   @Test

@@ -36,6 +36,7 @@ import org.apache.zeppelin.clustering.runs.RunDriver;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.Step;
 import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
+import org.apache.zeppelin.clustering.zeppelin.access.ParagraphName;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
@@ -210,7 +211,7 @@ public final class ZeppelinRun implements LocalRun {
         throw new IOException(
             RunLimits.NOTE_TIMEOUT
                 + " in "
-                + paragraph.getId()
+                + ParagraphName.of(paragraph)
                 + " must be a whole number of seconds, or 0 for no limit");
       }
     }
@@ -478,7 +479,7 @@ public final class ZeppelinRun implements LocalRun {
     boolean checks = setup.permitted && (continued || setup.mode != RunSetup.Mode.CALL);
     Optional<AuthenticationInfo> actor =
         Optional.ofNullable(setup.users.get(paragraphId))
-            .filter(name -> continued && setup.runners != null && setup.runners.contains(name))
+            .filter(name -> continued && setup.runners.contains(name))
             .map(runs.rights()::withPresentRoles);
     return Stream.concat(checks ? Stream.of(user) : Stream.empty(), actor.stream())
         .filter(checked -> !runs.rights().mayRun(note.getId(), checked))

@@ -147,8 +147,8 @@ public class FailedLoadsTest {
   }
 
   private static boolean isBlockedBy(Thread waiting, Thread owner) {
-    ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(waiting.getId());
-    return info != null && info.getLockOwnerId() == owner.getId();
+    ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(waiting.threadId());
+    return info != null && info.getLockOwnerId() == owner.threadId();
   }
 
   @Test
