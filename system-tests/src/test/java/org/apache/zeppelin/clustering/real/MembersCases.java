@@ -83,7 +83,7 @@ public class MembersCases {
     }
     String events = cluster.raw(3, "/cluster/events");
     String afterRemoval = events.substring(events.indexOf(first + " was removed"));
-    assertFalse(events, afterRemoval.contains(first + " stopped answering"));
+    assertFalse(events, afterRemoval.contains(first + " was marked as offline"));
     JsonObject address = cluster.get(3, "/cluster/address").getAsJsonObject();
     assertEquals(all(3, "id"), List.of(address.get("clusterAddr").getAsString().split(",")));
     assertAStoppedServerReleasesItsNotesAtOnce();

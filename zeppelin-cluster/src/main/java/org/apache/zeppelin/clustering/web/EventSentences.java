@@ -80,7 +80,7 @@ final class EventSentences {
           id,
           reason.equals(LogStep.STOPPED)
               ? name + " was stopped." + notes(id)
-              : name + " stopped answering." + sentence(reason) + notes(id));
+              : name + " was marked as offline." + sentence(reason) + notes(id));
     } else if (before.isEmpty()) {
       Long since = silentSince.get(id);
       add(

@@ -17,10 +17,9 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
-import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.RowChange;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.MembersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 
@@ -125,22 +124,20 @@ public final class Timeline implements MetadataListener {
    * Listeners see no other trace of an election, or of a change of the members. Call this about
    * once a second. Does not block.
    */
+  @SuppressWarnings("FutureReturnValueIgnored") // The next call repeats a commit that has failed.
   public static void recordLeaderAndMembers(Metadata metadata) {
     MetadataStatus status = metadata.status();
-    if (status.leading()) {
-      record(metadata, Schema.LEADER, metadata.serverId());
-      record(
-          metadata,
-          Schema.MEMBERS,
-          new MembersEntry(Ordering.natural().sortedCopy(status.servers())));
+    if (!status.leading()) {
+      return;
     }
-  }
-
-  @SuppressWarnings("FutureReturnValueIgnored") // The next call repeats a commit that has failed.
-  private static <V> void record(Metadata metadata, Table<V> table, V value) {
-    Optional<Row<V>> last = metadata.local().row(table);
-    if (metadata.local().supports(table) && !last.map(Row::value).equals(Optional.of(value))) {
-      metadata.commit(List.of(table.set(Row.versionOf(last), value)));
+    MetadataView view = metadata.local();
+    String leader = metadata.serverId();
+    if (!view.value(Schema.LEADER).equals(Optional.of(leader))) {
+      metadata.commit(List.of(Schema.LEADER.set(view.version(Schema.LEADER), leader)));
+    }
+    MembersEntry members = new MembersEntry(Ordering.natural().sortedCopy(status.servers()));
+    if (view.supports(Schema.MEMBERS) && !view.value(Schema.MEMBERS).equals(Optional.of(members))) {
+      metadata.commit(List.of(Schema.MEMBERS.set(view.version(Schema.MEMBERS), members)));
     }
   }
 

@@ -26,7 +26,9 @@ final class CompilerDirectives {
   private static final Logger LOGGER = LoggerFactory.getLogger(CompilerDirectives.class);
 
   /** Such options can turn C1 off, or have directives of their own. */
-  private static final Pattern COMPILER_OPTION = Pattern.compile("-XX:[^=]*(Tier|Compil)");
+  private static final Pattern COMPILER_OPTION =
+      Pattern.compile(
+          "-XX:[+-]?(Tiered|CompilationMode|CompileCommand|CompilerDirectives|.*JVMCI)");
 
   /** Beginnings of class names. */
   private static final List<String> START_ONLY =

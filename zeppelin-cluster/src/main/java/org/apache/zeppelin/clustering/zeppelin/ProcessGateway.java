@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
-import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessJars;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,6 +22,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchShortcuts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.PodJar;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessJars;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessPorts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.YarnClient;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.YarnLaunch;

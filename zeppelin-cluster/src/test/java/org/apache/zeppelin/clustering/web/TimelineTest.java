@@ -46,7 +46,7 @@ public class TimelineTest {
     assertEquals(
         List.of(
             "host2 joined the cluster.",
-            "host2 stopped answering. No heartbeat for 5000 ms. Other servers take over its 2 open"
+            "host2 was marked as offline. No heartbeat for 5000 ms. Other servers take over its 2 open"
                 + " notes.",
             "host2 works again. It was away for at least 1 s."),
         texts(0));

@@ -36,6 +36,8 @@ final class Reachability {
   /** The time in which a server that answers again normally opens its session. */
   private static final long RETURN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  private static final long GAP_NANOS = TimeUnit.SECONDS.toNanos(30);
+
   private static final Logger LOG = LoggerFactory.getLogger(Reachability.class);
 
   /** A field, because Java's logging forgets a logger that nothing refers to, and its filter. */
@@ -62,8 +64,8 @@ final class Reachability {
   /** When each server answered again or was added, if it has not failed since. */
   private final Map<String, Long> returnNanos = new ConcurrentHashMap<>();
 
-  /** The servers that have answered since the start of this one. */
-  private final Set<String> answered = ConcurrentHashMap.newKeySet();
+  /** When each server has answered last. */
+  private final Map<String, Long> answerNanos = new ConcurrentHashMap<>();
 
   /** When each of them failed first, if it has not answered since. */
   private final Map<String, Long> failureNanos = new ConcurrentHashMap<>();
@@ -121,7 +123,7 @@ final class Reachability {
     return present.stream().filter(it -> !former.contains(it)).collect(Collectors.toList());
   }
 
-  /** For how long the {@link #missing} servers have failed, without those that never answered. */
+  /** For how long the {@link #missing} servers have failed, if that is known. */
   Map<String, Duration> silences() {
     long now = System.nanoTime();
     return Map.copyOf(Maps.transformValues(failureNanos, since -> Duration.ofNanos(now - since)));
@@ -141,7 +143,7 @@ final class Reachability {
     // A removed server is not polled any more, and would count as unreachable for ever.
     faults.keySet().retainAll(present);
     failureNanos.keySet().retainAll(present);
-    answered.retainAll(present);
+    answerNanos.keySet().retainAll(present);
     added(present).forEach(server -> returnNanos.put(server, System.nanoTime()));
     known = List.copyOf(present);
     returnNanos.values().removeIf(since -> System.nanoTime() - since > RETURN_NANOS);
@@ -157,7 +159,7 @@ final class Reachability {
     long askedNanos = System.nanoTime();
     try {
       told.accept(statusClient.ask(server));
-      answered.add(server);
+      answerNanos.put(server, System.nanoTime());
       failureNanos.remove(server);
       if (faults.containsKey(server)) {
         returnNanos.put(server, System.nanoTime());
@@ -170,7 +172,9 @@ final class Reachability {
         return;
       }
       returnNanos.remove(server);
-      if (answered.contains(server)) {
+      // After a longer gap, such as a freeze of this server, the time of the failure is unknown.
+      Long answered = answerNanos.get(server);
+      if (answered != null && askedNanos - answered < GAP_NANOS) {
         failureNanos.putIfAbsent(server, askedNanos);
       }
       boolean handshake = isHandshake(e);

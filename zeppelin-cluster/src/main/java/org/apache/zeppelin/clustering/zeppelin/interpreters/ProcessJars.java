@@ -23,7 +23,9 @@ public final class ProcessJars {
   /** Zeppelin's start script adds all other entries to this variable. */
   private static final String CLASS_PATH = "ZEPPELIN_INTP_CLASSPATH";
 
-  /** The module's part of zeppelin-env.sh adds this again, after the site may have set the former. */
+  /**
+   * The module's part of zeppelin-env.sh adds this again, after the site may have set the former.
+   */
   private static final String AGAIN = "ZEPPELIN_CLUSTER_PROCESS_JAR";
 
   private ProcessJars() {}

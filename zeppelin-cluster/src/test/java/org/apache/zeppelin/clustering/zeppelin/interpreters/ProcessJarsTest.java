@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
-import java.nio.charset.StandardCharsets;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNull;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,14 +51,18 @@ public class ProcessJarsTest {
   public void theJarStaysIfSparksLauncherOrTheSitesScriptReplacesTheClassPath() throws Exception {
     ProcessBuilder script =
         new ProcessBuilder(
-            "bash", "-c", "ZEPPELIN_INTP_CLASSPATH=/site; . ../distribution/bin/zeppelin-cluster-server.sh; echo $ZEPPELIN_INTP_CLASSPATH");
+            "bash",
+            "-c",
+            "ZEPPELIN_INTP_CLASSPATH=/site; . ../distribution/bin/zeppelin-cluster-server.sh; echo $ZEPPELIN_INTP_CLASSPATH");
     Map<String, String> environment = script.environment();
     environment.put(VARIABLE, "/of/spark-defaults.jar");
     for (int time = 0; time < 2; time++) {
       ProcessJars.keepIn(environment, Path.of(JAR));
       assertEquals("/of/spark-defaults.jar:" + JAR, environment.get(VARIABLE));
     }
-    assertEquals("/site:" + JAR + "\n", new String(script.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+    assertEquals(
+        "/site:" + JAR + "\n",
+        new String(script.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8));
   }
 
   @Test
