@@ -32,7 +32,6 @@ public class FirstClusterIT {
       Files.exists(Path.of(System.getProperty("cluster.zeppelin", "none"), "bin/zeppelin-cluster"));
   private static final String TOKEN = "token.*:\n +(\\S+)";
   private static final String WITHOUT_LOGIN = "unset ZEPPELIN_CLUSTER_LOGIN; ";
-  private static final String AS_ROOT = "(install|find|usermod) .*";
   private static final String DAEMON = "/opt/zeppelin/bin/zeppelin-daemon.sh";
   private static final String PID = "cat /opt/zeppelin/run/zeppelin-zeppelin-$HOSTNAME.pid";
 
@@ -163,16 +162,15 @@ public class FirstClusterIT {
     assertHas(found("missing or different: (.*)", question), "TZ");
     assertHas(lines(question, "--set .*", " "), "home=/home/zeppelin", "folders=/data");
     site.run("host1$", DAEMON + " stop >/dev/null 2>&1");
-    site.run("host1#", "set -e\n" + lines(question, AS_ROOT, "\n"));
     List<Manual.Command> forming = commands("form-the-cluster");
-    // At a terminal: Enter for both proposals, and a slip at the last question.
+    // At a terminal: Enter for both proposals, a slip, other files, and the move of the account.
     String dialogue =
         site.run(
             "host1#",
             ("script -qec '"
                     + forming.get(0).text
                     + " --set zeppelin.cluster.backup.interval.ms=20s'")
-                + " /dev/null <<<$'\\n\\nperhaps\\nno'");
+                + " /dev/null <<<$'\\n\\nperhaps\\nno\\nyes'");
     System.out.print(dialogue);
     assertHas(dialogue, "[/home/zeppelin]", "[/data]", "Do all machines have");
     token = found(TOKEN, dialogue.replace("\r", ""));
@@ -182,12 +180,10 @@ public class FirstClusterIT {
         site.run("host1$", "grep -ah 'Event server announced' /opt/zeppelin/logs/*.log"),
         site.cluster.host(1));
     // The other machines have neither the folder nor another home for the account.
-    String remedy = refused("host2#", forming.get(1).text + " <<<" + token);
+    assertHas(refused("host2#", forming.get(1).text + " <<<" + token), "--move-account");
     for (Manual.Command join : forming.subList(1, forming.size())) {
-      site.run(
-          join.machine + "#",
-          "set -e; install -d -o zeppelin /data\n" + lines(remedy, AS_ROOT, "\n"));
-      typeWith(join, " <<<" + token);
+      site.run(join.machine + "#", "install -d -o zeppelin /data");
+      typeWith(join, " --move-account <<<" + token);
     }
 
     List<Manual.Command> balancer = commands("start-the-load-balancer");
@@ -273,7 +269,10 @@ public class FirstClusterIT {
     site.run("host1$", "rm /opt/zeppelin/conf/shiro.ini");
 
     assertHas(refused("host1$", INIT.replaceFirst(" --url.*", "")), "--url");
-    String printed = site.run("host1$", INIT + " --same-files");
+    // As from Git, without a file of permissions.
+    site.run("host1$", "echo '{\"paragraphs\":[]}' >/opt/zeppelin/notebook/Put_2PUT00001.zpln");
+    String none = " --set=zeppelin.cluster.interpreter.{home,folders}=none";
+    String printed = site.run("host1$", INIT + " --same-files" + none);
     System.out.print(printed);
     String password = found("password: (\\S+)", printed);
     token = found(TOKEN, printed);
@@ -281,6 +280,7 @@ public class FirstClusterIT {
     RealCluster first = site.at("host1", 8080);
     assertLacks(first.call(1, "GET", "/notebook", null).body(), "\"OK\"");
     String note = first.as(1, "admin", password).note(1, "first", "%md kept");
+    assertHas(first.as(1, "admin", password).get(1, "/notebook/2PUT00001/permissions"), "admin");
     String read = "%sample sh cat /opt/zeppelin/.secrets/* 2>&1; echo read";
     String seen = first.as(1, "admin", password).run(1, read).success();
     assertTrue(seen, seen.contains("read") && !seen.contains(token));

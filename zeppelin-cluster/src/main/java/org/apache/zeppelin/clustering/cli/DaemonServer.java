@@ -26,7 +26,7 @@ final class DaemonServer {
           "_|PWD|OLDPWD|SHLVL|SHELL|HOME|USER|LOGNAME|HOSTNAME|MAIL|DISPLAY|PS\\d|STY|CLASSPATH"
               + "|(TERM|COLORTERM|SSH_|XDG_|DBUS_|LS_|LESS|SUDO_|MOTD|TMUX|HIST).*|JAVA_(INTP_)?OPTS"
               + "|ZEPPELIN_(HOME|(CONF|LOG|PID)_DIR|(ANGULAR_)?WAR|ENCODING|(INTP_)?MEM|RUNNER|NICENESS"
-              + "|IDENT_STRING|CLASSPATH.*|INTERPRETER_REMOTE_RUNNER|STARTED_IN)");
+              + "|IDENT_STRING|CLASSPATH.*|INTERPRETER_REMOTE_RUNNER|STARTED_IN|CLUSTER_(URL|LOGIN))");
 
   private final Path directory;
   private final Map<String, String> variables = new TreeMap<>();

@@ -6,6 +6,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.cli.client.Json;
 
 /** The administrator of a Zeppelin that had no logins, with a random password. Immutable. */
 final class FirstLogin {
@@ -60,6 +64,17 @@ final class FirstLogin {
         "/api/admin/** = authc, roles[admin]",
         "/** = authc",
         "");
+  }
+
+  /** Zeppelin's file of permissions, in which these notes are private to this user. */
+  static String permissions(List<Json> noteIds) {
+    String rights =
+        Stream.of("owners", "writers", "runners", "readers")
+            .map(right -> "\"" + right + "\": [\"admin\"]")
+            .collect(Collectors.joining(", ", ": {", "}"));
+    return noteIds.stream()
+        .map(id -> id + rights)
+        .collect(Collectors.joining(",\n", "{\"authInfo\": {\n", "\n}}\n"));
   }
 
   /** In the format of Shiro 1, which this JVM does not have. */

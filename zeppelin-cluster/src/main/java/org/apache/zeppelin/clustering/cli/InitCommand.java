@@ -101,7 +101,7 @@ final class InitCommand extends SetupCommand {
     if (!anonymous) {
       say("With logins, paragraphs reach only the folders that you name.");
       proposal.forEach(this::say);
-      say("Take any steps above in another terminal before you answer. Enter takes the proposal.");
+      say("Enter takes the proposal. For root, this command later offers to take any steps above.");
       ask(HOME, "Which folder is the home of paragraphs, with their relative paths?", proposal);
       ask(FOLDERS, "Which other folders do your notes use, separated by commas?", proposal);
     }
@@ -170,12 +170,12 @@ final class InitCommand extends SetupCommand {
       set(options, "zeppelin.server.allowed.origins", String.join(",", origins));
     }
     if (zeppelin.get("open").isTrue() && !anonymous) {
-      addLogins(setup);
+      addLogins(zeppelin, setup);
     }
     return options;
   }
 
-  private void addLogins(Setup setup) throws CommandException, IOException {
+  private void addLogins(Json zeppelin, Setup setup) throws CommandException, IOException {
     Path shiro = new ZeppelinJvm(home()).conf().resolve("shiro.ini");
     if (Files.exists(shiro)) {
       throw new CommandException(
@@ -186,8 +186,21 @@ final class InitCommand extends SetupCommand {
     }
     FirstLogin login = new FirstLogin();
     setup.write(shiro, login.shiroIni().getBytes(StandardCharsets.UTF_8));
-    // At once, because the file stays after an interruption.
-    say("Zeppelin has no logins. Creating the user admin, with this password: " + login.password());
+    // An interruption must not lose it.
+    setup.write(passwordFile(), login.password().getBytes(StandardCharsets.UTF_8));
+    say("Zeppelin has no logins. Creating the user admin.");
+    List<Json> notes = zeppelin.get("unrecorded").items();
+    if (!notes.isEmpty()) {
+      // They can come from a Zeppelin that had logins.
+      setup.write(
+          Path.of(zeppelin.get("permissions").text()),
+          FirstLogin.permissions(notes).getBytes(StandardCharsets.UTF_8));
+      say("Zeppelin has no permissions for its notes, so only admin can open and share them.");
+    }
+  }
+
+  private Path passwordFile() {
+    return secrets().resolve("first-password");
   }
 
   @Override
@@ -201,6 +214,10 @@ final class InitCommand extends SetupCommand {
     String id = zeppelin.get("id").text();
     String member = id.equals(withPort(Membership.host(id))) ? Membership.host(id) : id;
     say(id + " serves users on port " + zeppelin.get("port").text() + ".");
+    if (Files.exists(passwordFile())) {
+      say("Log in as admin, with this password: " + Files.readString(passwordFile()));
+      Files.delete(passwordFile());
+    }
     say("Run this on each other machine:");
     say("  zeppelin-cluster join " + member + " " + home());
     say("It asks for this token. Whoever has the token can read all notes:");

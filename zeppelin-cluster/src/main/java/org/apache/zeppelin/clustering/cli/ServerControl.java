@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.confinement.Programs;
+import org.apache.zeppelin.clustering.zeppelin.folders.AccountMove;
 
 /**
  * Stops and starts the Zeppelin of this machine for {@code init} and {@code join}: as root with
@@ -82,20 +84,12 @@ final class ServerControl {
       directory = home;
     }
     String script = home.resolve("bin/zeppelin-daemon.sh").toString();
-    if (daemon.isPresent()) {
-      run(home, asUser(List.of(script, "stop")));
-      if (DaemonServer.find(home, user).isPresent()) {
-        throw new IOException("Zeppelin has not stopped. Stop it, and repeat the command");
-      }
-    }
+    stop();
     if (!usesSystemd()) {
       run(directory.toAbsolutePath(), asUser(List.of(script, "start")));
       return;
     }
-    if (succeeds(List.of("systemctl", "cat", UNIT))) {
-      // With the commands that have started it.
-      run(home, List.of("systemctl", "stop", UNIT));
-    } else {
+    if (!hasUnit()) {
       Files.writeString(UNITS.resolve(UNIT + ".service"), unit(directory));
     }
     Path dropIn = UNITS.resolve(DROP_IN);
@@ -106,6 +100,36 @@ final class ServerControl {
     run(home, List.of("systemctl", "daemon-reload"));
     run(home, List.of("systemctl", "enable", UNIT));
     run(home, List.of("systemctl", "start", UNIT));
+  }
+
+  private boolean hasUnit() throws InterruptedException {
+    return usesSystemd() && succeeds(List.of("systemctl", "cat", UNIT));
+  }
+
+  /** With the commands that have started it. */
+  private void stop() throws IOException, InterruptedException {
+    if (DaemonServer.find(home, user).isPresent()) {
+      run(home, asUser(List.of(home.resolve("bin/zeppelin-daemon.sh").toString(), "stop")));
+      if (DaemonServer.find(home, user).isPresent()) {
+        throw new IOException("Zeppelin has not stopped. Stop it, and repeat the command");
+      }
+    }
+    if (hasUnit()) {
+      run(home, List.of("systemctl", "stop", UNIT));
+    }
+  }
+
+  /** Stops Zeppelin, and takes the steps of {@link AccountMove}. For root. */
+  void moveAccount() throws IOException, InterruptedException {
+    String old =
+        Programs.output(List.of(Programs.find("getent"), "passwd", user)).split(":", -1)[5];
+    if (!(old + user).matches("/[\\w./@-]+")) {
+      throw new IOException(
+          "The name of the account or its home needs quotes. Take the steps by hand");
+    }
+    stop();
+    String script = String.join("\n", AccountMove.commands(Path.of(old), user));
+    run(Path.of("/"), List.of("env", "PATH=" + PATH_OF_SERVICES, "sh", "-ec", script));
   }
 
   private String unit(Path directory) {

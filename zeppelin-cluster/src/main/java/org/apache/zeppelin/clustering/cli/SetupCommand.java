@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.doctor.SetupRelay;
+import org.apache.zeppelin.clustering.zeppelin.folders.AccountMove;
 import picocli.CommandLine.Option;
 
 /**
@@ -43,6 +44,9 @@ abstract class SetupCommand extends Subcommand {
 
   /** The exit status of the first step if the server is a member that runs already. */
   private static final int RUNS = 100;
+
+  /** The exit status of the first step if only root can go on, with {@link AccountMove}. */
+  private static final int IN_THE_WAY = 101;
 
   /** Names the only {@link Step} of a command that root has started for Zeppelin's user. */
   private static final String STEP = "ZEPPELIN_SETUP_STEP";
@@ -69,6 +73,14 @@ abstract class SetupCommand extends Subcommand {
       paramLabel = "KEY=VALUE",
       description = "a further setting, as for install.sh; can be repeated")
   private List<String> settings = new ArrayList<>();
+
+  @Option(
+      names = "--move-account",
+      description =
+          "as root: stop Zeppelin and give its account the home "
+              + AccountMove.NEW_HOME
+              + ", if paragraphs need the present one (default: ask, or no)")
+  private boolean moveAccount;
 
   /** Gives a reason to go on waiting; empty at the end. */
   interface Obstacle {
@@ -110,6 +122,18 @@ abstract class SetupCommand extends Subcommand {
     String input = readInput();
     Step first = server.runsService() ? Step.CONFIGURE_BESIDE_SERVICE : Step.CONFIGURE;
     int status = runAsUser(server, first, input);
+    if (status == IN_THE_WAY) {
+      if (!moveAccount && !Questions.confirms("Stop Zeppelin, and take these steps now?")) {
+        say("With --move-account, this command takes the steps for the account's home.");
+        return ExitStatus.PROBLEM;
+      }
+      server.moveAccount();
+      say(
+          "The account has the home "
+              + AccountMove.NEW_HOME
+              + ". It keeps it, also if a check fails.");
+      status = runAsUser(server, Step.CONFIGURE, input);
+    }
     if (status == ExitStatus.OK) {
       say("Starting Zeppelin" + (server.usesSystemd() ? " as the service zeppelin." : "."));
       server.restart();
@@ -226,13 +250,30 @@ abstract class SetupCommand extends Subcommand {
           "After a restart, these variables of Zeppelin would be missing or different: "
               + String.join(", ", lost)
               + ".");
-      say("Set those that your notes need in conf/zeppelin-env.sh. Then stop Zeppelin.");
+      say(
+          "Set those that your notes need in conf/zeppelin-env.sh. To confirm that, stop Zeppelin as "
+              + user()
+              + ": "
+              + home().resolve("bin/zeppelin-daemon.sh")
+              + " stop");
     }
     try (Setup setup = new Setup(home(), jvm.conf())) {
       List<String> options = new ArrayList<>(configure(zeppelin, input, setup));
       settings.forEach(setting -> options.addAll(List.of("--set", setting)));
       say("Installing the module, and checking this machine.");
-      setup.install(options);
+      try {
+        setup.install(options);
+      } catch (CommandException e) {
+        boolean forRoot = System.getenv(STEP) != null && lost.isEmpty();
+        // A proposal of folders has these steps too, but the administrator has yet to choose.
+        if (!forRoot
+            || !e.getMessage().contains(AccountMove.USERMOD)
+            || e.getMessage().contains("--set zeppelin.")) {
+          throw e;
+        }
+        e.getMessage().lines().forEach(this::say);
+        return IN_THE_WAY;
+      }
       if (!lost.isEmpty()) {
         throw new CommandException(
             ExitStatus.PROBLEM,

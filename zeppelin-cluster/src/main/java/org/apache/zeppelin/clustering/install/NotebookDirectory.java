@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.install;
 
+import com.google.common.collect.Maps;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonReader;
@@ -103,9 +104,9 @@ public final class NotebookDirectory {
     return Collections.unmodifiableMap(notes);
   }
 
-  /** Whether it has other notes than those whose paths pass the test. */
-  public boolean hasMoreThan(Predicate<String> paths) {
-    return !byId().values().stream().map(NotebookDirectory::notePath).allMatch(paths);
+  /** The ids of the notes, without those whose paths pass the test. */
+  public Set<String> without(Predicate<String> paths) {
+    return Maps.filterValues(byId(), name -> !paths.test(notePath(name))).keySet();
   }
 
   /** The name of one file for each note id. */

@@ -88,7 +88,7 @@ final class BackupHealth {
   static Statement notYet() {
     return Statement.of(
         Level.INFO,
-        "There is no backup yet.",
+        "There is no daily backup yet.",
         "A server writes its first one an hour after its start.");
   }
 

@@ -84,7 +84,7 @@ public final class ImportMarker {
   public boolean claim(String storeId, Predicate<String> isExample) throws IOException {
     if (!exists()
         && Files.isWritable(directory)
-        && !new NotebookDirectory(directory).hasMoreThan(isExample)) {
+        && new NotebookDirectory(directory).without(isExample).isEmpty()) {
       mark(storeId);
     }
     return exists() && !isOfAnotherStore(storeId);

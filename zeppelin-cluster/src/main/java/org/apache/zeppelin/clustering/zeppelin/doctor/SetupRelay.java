@@ -31,9 +31,11 @@ import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.GivenSettings;
 import org.apache.zeppelin.clustering.zeppelin.folders.FolderProposal;
 import org.apache.zeppelin.clustering.zeppelin.folders.ServerAccount;
+import org.apache.zeppelin.clustering.zeppelin.folders.ServerFiles;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 
 /**
  * Entry point of the JVM through which {@code init} and {@code join} read the settings of this
@@ -84,7 +86,16 @@ public final class SetupRelay {
   private Map<String, Object> describe() throws IOException {
     Path shiro = Path.of(zeppelin.getShiroPath());
     boolean member = ClusterSettings.wanted(zeppelin);
+    ServerFiles files = ServerAccount.of(zeppelin, settings).files();
+    String permissions = zeppelin.getNotebookAuthorizationPath(true);
+    boolean unrecorded =
+        zeppelin.getString(ConfVars.ZEPPELIN_CONFIG_STORAGE_CLASS).endsWith(".LocalConfigStorage")
+            && !Files.exists(Path.of(permissions));
     return Map.of(
+        "permissions",
+        permissions,
+        "unrecorded",
+        (unrecorded ? files.ownNotes() : Set.of()).toArray(),
         "id",
         member ? ClusterSettings.read(zeppelin).self() : "",
         "secret",
@@ -100,7 +111,7 @@ public final class SetupRelay {
         "open",
         !Files.isRegularFile(shiro) || admitsEverybody(shiro),
         "ownNotes",
-        ServerAccount.of(zeppelin, settings).files().hasOwnNotes());
+        files.hasOwnNotes());
   }
 
   private Map<String, Object> propose() throws IOException {

@@ -35,8 +35,6 @@ import org.apache.zeppelin.clustering.words.Words;
  */
 public final class FolderProposal {
 
-  private static final String NEW_ACCOUNT = "/var/lib/zeppelin-account";
-
   /** What releases of Zeppelin and the module put into Zeppelin's folder, or into conf. */
   private static final Pattern OF_ZEPPELIN =
       Pattern.compile(
@@ -82,7 +80,7 @@ public final class FolderProposal {
   }
 
   private Optional<Path> unmovedAccount() {
-    return files.account().filter(home -> !home.equals(Path.of(NEW_ACCOUNT)));
+    return files.account().filter(home -> !home.equals(Path.of(AccountMove.NEW_HOME)));
   }
 
   /**
@@ -167,26 +165,18 @@ public final class FolderProposal {
   }
 
   private static List<String> moveOfAccount(Path old, String user) {
-    return List.of(
+    List<String> lines = new ArrayList<>();
+    lines.add(
         "Leave the files in "
             + old
             + ", and give the account another home. Stop Zeppelin and all other programs of the"
-            + " account, and run as root:",
-        "  install -d -m 700 -o " + user + " " + NEW_ACCOUNT,
-        "  find "
-            + old
-            + " -maxdepth 1 \\( -name .ssh -o -name .zeppelin-login -o -name .bash_history \\) -exec mv -t "
-            + NEW_ACCOUNT
-            + " {} +",
-        "  find "
-            + old
-            + " -maxdepth 1 \\( -name '.bash*' -o -name .profile \\) -exec cp -p -t "
-            + NEW_ACCOUNT
-            + " {} +",
-        "  usermod -d " + NEW_ACCOUNT + " " + user,
-        "Each paragraph can then read " + old + ", so move passwords out of it.",
+            + " account, and run as root:");
+    AccountMove.commands(old, user).forEach(command -> lines.add("  " + command));
+    lines.add("Each paragraph can then read " + old + ", so move passwords out of it.");
+    lines.add(
         "Programs that ignore the variable HOME, such as ssh and sqlite3, no longer find their"
             + " settings there.");
+    return lines;
   }
 
   private void searchPath(String variable, List<String> lines) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -335,10 +336,15 @@ public final class ServerFiles {
 
   /** Whether Zeppelin's directory of notes has others than the tutorials, and than a cluster's. */
   public boolean hasOwnNotes() throws IOException {
-    return notebook().isPresent()
-        && !new ImportMarker(notebook().orElseThrow()).exists()
-        && new NotebookDirectory(notebook().orElseThrow())
-            .hasMoreThan(FormerPermissions::isExample);
+    return !ownNotes().isEmpty();
+  }
+
+  /** The ids of those notes. */
+  public Set<String> ownNotes() throws IOException {
+    Optional<Path> directory = notebook().filter(it -> !new ImportMarker(it).exists());
+    return directory.isEmpty()
+        ? Set.of()
+        : new NotebookDirectory(directory.orElseThrow()).without(FormerPermissions::isExample);
   }
 
   Optional<Path> notebook() {
