@@ -32,7 +32,8 @@ public class ThreeServersCases {
   private static final String SETTING = "sample";
   // An interpreter process logs these for each call of init, and for each new interpreter.
   private static final String INITIALISED = "Creating RemoteInterpreterEventClient";
-  private static final String INSTANTIATED = "Instantiate interpreter";
+  private static final String INSTANTIATED =
+      "Instantiate interpreter org.apache.zeppelin.clustering.sample";
 
   @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
 

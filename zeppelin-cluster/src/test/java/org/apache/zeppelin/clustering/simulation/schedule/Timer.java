@@ -19,6 +19,11 @@ public final class Timer extends ScheduledThreadPoolExecutor {
 
   private final Pool.Lanes lanes;
 
+  /** In the place of the module's {@code Scheduler}. */
+  public Timer(String unusedName) {
+    this(1);
+  }
+
   public Timer(int threads) {
     this(threads, Thread::new);
   }

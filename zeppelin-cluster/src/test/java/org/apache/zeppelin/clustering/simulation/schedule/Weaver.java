@@ -72,6 +72,8 @@ final class Weaver {
   /** Classes that are replaced where an object is created. */
   private static final Map<String, String> CLASSES =
       Map.of(
+          THREADS + "Scheduler",
+          Type.getInternalName(Timer.class),
           THREADS + "PatientPool",
           Type.getInternalName(Pool.class),
           CONCURRENT + "ThreadPoolExecutor",
@@ -230,7 +232,8 @@ final class Weaver {
     public void visitMethodInsn(
         int opcode, String owner, String method, String descriptor, boolean isInterface) {
       if (opcode == Opcodes.INVOKESPECIAL || type.equals(owner) || type.equals(SEEDED)) {
-        boolean made = method.equals("<init>");
+        // A replaced class can still be loaded, and then calls the constructor of its parent.
+        boolean made = method.equals("<init>") && !CLASSES.containsKey(type);
         String target = made ? CLASSES.getOrDefault(owner, owner) : owner;
         super.visitMethodInsn(opcode, target, method, descriptor, isInterface);
         return;

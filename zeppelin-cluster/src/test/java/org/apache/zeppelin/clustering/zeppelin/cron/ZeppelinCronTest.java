@@ -68,7 +68,9 @@ public class ZeppelinCronTest {
 
   private StricterSettings withFolders(String folders) {
     return new StricterSettings(
-        log.metadata(), Map.of(StricterSettings.CRON_FOLDERS, folders), false);
+        log.metadata(),
+        Map.of(StricterSettings.CRON_FOLDERS, folders, StricterSettings.LOGINS, "missing"),
+        false);
   }
 
   @After
