@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.cron;
 
+import static org.mockito.Mockito.spy;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
@@ -118,6 +119,12 @@ public class ZeppelinCronTest {
     assertEquals(
         List.of(true, false), List.of(local.hasStoredSchedule("a"), local.hasStoredSchedule("b")));
     when(settings.isZeppelinNotebookCronEnable()).thenReturn(false);
+    assertEquals(Optional.of(Map.of()), local.activeSchedules());
+
+    when(settings.isZeppelinNotebookCronEnable()).thenReturn(true);
+    StricterSettings closed = spy(withFolders(""));
+    doReturn(Optional.of("no logins")).when(closed).missingLogins();
+    doReturn(closed).when(services).stricter();
     assertEquals(Optional.of(Map.of()), local.activeSchedules());
   }
 
