@@ -80,6 +80,7 @@ ask_module() {
   java_home=$(
     set +eu
     export ZEPPELIN_HOME=$home ZEPPELIN_CONF_DIR=$conf
+    # shellcheck source=/dev/null
     [[ ! -r $conf/zeppelin-env.sh ]] || . "$conf/zeppelin-env.sh" >/dev/null 2>&1 </dev/null
     printf '%s' "${JAVA_HOME:-}"
   )
@@ -298,7 +299,7 @@ check_settings() {
   local option key value
   for option in ${set_options[@]+"${set_options[@]}"}; do
     key=${option%%=*} value=${option#*=}
-    case $(printf '%s' "$key" | LC_ALL=C tr 'A-Z' 'a-z') in
+    case $(printf '%s' "$key" | LC_ALL=C tr '[:upper:]' '[:lower:]') in
       zeppelin.cluster.*) ;;
       *password* | *secret* | *encryptkey* | *accesskey* | *-token)
         fail "--set $key: all users of this machine could read this value on the command line:" \

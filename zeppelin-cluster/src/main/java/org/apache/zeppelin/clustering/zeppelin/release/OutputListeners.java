@@ -3,7 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.lang.reflect.InvocationTargetException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.interpreter.InterpreterResult.Type;
+import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
 
 /**
@@ -31,7 +31,7 @@ public final class OutputListeners {
       String noteId,
       String id,
       int index,
-      Type type,
+      InterpreterResult.Type type,
       String text) {
     if (Adaptations.UPDATE_FOR_USER.exists()) {
       call(Adaptations.UPDATE_FOR_USER, to, noteId, id, index, null, type, text);

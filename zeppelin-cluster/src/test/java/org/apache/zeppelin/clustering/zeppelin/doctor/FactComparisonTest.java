@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.doctor;
 
-
 import java.util.Map;
 import java.util.Set;
 import org.junit.Test;
