@@ -134,8 +134,9 @@ public final class ProcessChannel extends Interpreter {
         return value(true);
       case BACKGROUND_WORK:
         return value(BackgroundWork.describe());
+      default:
+        throw new IllegalArgumentException(operation.name());
     }
-    throw new IllegalArgumentException(operation.name());
   }
 
   private static Map<String, String> value(Object value) {
