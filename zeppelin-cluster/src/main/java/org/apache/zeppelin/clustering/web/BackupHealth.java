@@ -89,7 +89,8 @@ final class BackupHealth {
     return Statement.of(
         Level.INFO,
         "There is no daily backup yet.",
-        "A server writes its first one an hour after its start.");
+        "A server writes its first one an hour after its start.",
+        "To have them on another disk, set zeppelin.cluster.backup.dir.");
   }
 
   static Statement plainCopy(String server, String problem) {
