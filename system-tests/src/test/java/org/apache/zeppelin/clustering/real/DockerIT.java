@@ -222,6 +222,8 @@ public class DockerIT {
       cluster.awaitReadiness(server, 500, "the cluster requires a login");
       assertEquals(503, cluster.call(server, "GET", "/notebook/" + note, null).statusCode());
     }
+    String format = "Raise the format of the metadata";
+    ann.awaitText("the new format", () -> type("docker compose logs").success(), format);
     type("old=" + old + "\n" + page.blocks("Upgrade").get(0)).success();
     awaitAll(ann);
     RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
@@ -229,8 +231,6 @@ public class DockerIT {
       ann.awaitBody(server, "/notebook/" + note, treasure);
       assertEquals(403, bob.call(server, "GET", "/notebook/" + note, null).statusCode());
     }
-    String format = "Raise the format of the metadata";
-    ann.awaitText("the new format", () -> type("docker compose logs").success(), format);
     String url = cluster.url(2) + "/api/notebook/" + note;
     assertTrue("a login is valid on all servers", ann.caller(1).get(url, 60).body().contains(note));
 
