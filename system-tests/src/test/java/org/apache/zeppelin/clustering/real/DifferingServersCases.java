@@ -101,7 +101,12 @@ public class DifferingServersCases {
     max.sampleSetting("unconfined", Map.of("zeppelin.cluster.placement.labels", "open"));
     max.awaitSetting(1, "unconfined");
     try {
-      assertHas(max.run(1, "%unconfined pid").text, "shiro.ini");
+      String waits = max.note(1, "waits" + System.nanoTime(), "%unconfined pid");
+      max.post(1, "/notebook/job/" + waits + "/" + max.paragraphIds(1, waits).get(0), null);
+      max.awaitText(
+          "the waiting start",
+          () -> max.get(1, "/cluster/status").getAsJsonObject().get("waiting").toString(),
+          "shiro.ini");
     } finally {
       max.delete(1, "/interpreter/setting/unconfined");
     }
