@@ -16,7 +16,8 @@ public final class AccountMove {
 
   /** Lines for the shell of root. usermod refuses an account in use, so it precedes the moves. */
   public static List<String> commands(Path old, String user) {
-    String find = "find " + old + " -maxdepth 1 \\( ";
+    // The home can be a link.
+    String find = "find -H " + old + " -maxdepth 1 \\( ";
     return List.of(
         "install -d -m 700 -o " + user + " " + NEW_HOME,
         USERMOD + " " + user,
