@@ -196,8 +196,11 @@ service ClusterService extends ClusterManagerService.ClusterManagerService {
   void jobsChanged(1: string message)
       throws (1: ClusterManagerService.UnavailableException unavailable),
 
-  /** What the index of the called server has, best first; nobody's permissions are asked. */
-  list<SearchHit> search(1: string query)
+  /**
+   * What the index of the called server has, best first; nobody's permissions are asked. If its
+   * Zeppelin can do that, it passes over the notes with the ids in "hidden".
+   */
+  list<SearchHit> search(1: string query, 2: set<string> hidden = [])
       throws (1: ClusterManagerService.UnavailableException unavailable),
 
   /**

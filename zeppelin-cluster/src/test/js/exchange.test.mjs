@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import {makePatch} from './script.mjs';
 import {ModelStage} from './stage.mjs';
 import {scenario, World} from './tab.mjs';
 
@@ -69,6 +70,38 @@ scenario('a new owner leaves unsent text in an unknown editor, and Zeppelin send
   tab.blur();
   world.settle();
   assert.deepEqual(world.texts(), ['x draft', 'x']);
+});
+
+scenario('a note answers the request of the page by its msgId, and no later opening does', (world, tab) => {
+  const ids = [];
+  const show = tab.show.bind(tab);
+  tab.show = (message) => {
+    ids.push(...message.op === 'NOTE' ? [message.msgId] : []);
+    show(message);
+  };
+  const asked = ['m', 'm'].map((id) => {
+    tab.send('GET_NOTE', {id});
+    world.settle();
+    return tab.messages;
+  });
+  tab.exchange.fromServer({op: 'CLUSTER_PERMISSIONS'});
+  world.settle();
+  assert.deepEqual(ids, [...asked, undefined]);
+});
+
+scenario('the checksums of a page do not leave it, because the script sends other texts', (world, tab) => {
+  tab.type('n1', 'mine');
+  tab.commit(tab.editor('n1'), 'COMMIT_PARAGRAPH', {baseChecksum: 1, afterChecksum: 2});
+  assert.match(tab.connection.up.join(), /"mine"/);
+  assert.doesNotMatch(tab.connection.up.join(), /Checksum/);
+});
+
+scenario('the checksums of a colleague without the script do not reach a page that has another text', (world, tab) => {
+  const shown = [];
+  world.unknownEditors = true;
+  tab.show = ({data}) => shown.push(Object.keys(data));
+  tab.exchange.fromServer({op: 'PATCH_PARAGRAPH', data: {paragraphId: 'n1', patch: makePatch('x', 'xy'), baseChecksum: 1, afterChecksum: 2}});
+  assert.deepEqual(shown, [['paragraphId', 'patch']]);
 });
 
 scenario('an idle page sends nothing', (world, tab) => {

@@ -93,7 +93,7 @@ export class Owner {
   handle(connection, {op, data, ticket, cluster, clusterSeen, msgId}) {
     const [kind, page, ...rest] = cluster.split(' ');
     const [round, number] = rest.map(Number);
-    const send = (name, content) => connection.down.push(JSON.stringify({op: name, data: content}));
+    const send = (name, content, id) => connection.down.push(JSON.stringify({op: name, data: content, msgId: id}));
     const tell = (outcome, details) => send('CLUSTER_RECEIPT', {outcome, number, ...details});
     const last = this.numbers[page] ?? 0;
     if (!this.majority) {
@@ -129,7 +129,7 @@ export class Owner {
       this.broadcast('COLLABORATIVE_MODE_STATUS', {status: this.viewers.size > 1});
       const paragraphs = this.noteOf(ticket).paragraphs.map((each) =>
         data.known?.split(' ').includes(digest(each.text)) ? {...each, text: {clusterKnown: digest(each.text)}} : each);
-      send('NOTE', {note: {...this.note, paragraphs}});
+      send('NOTE', {note: {...this.note, paragraphs}}, msgId);
       return tell('done');
     }
     const paragraph = this.note.paragraphs.find(({id}) => id === data.id);

@@ -38,6 +38,11 @@ test('of all operations, a version sends only "Set revision" about its note', ()
   assert.equal(past.admits({op: 'OF_A_LATER_ZEPPELIN'}), false);
 });
 
+test('a version answers the request of the page by its msgId', () => {
+  const {past} = asking();
+  assert.equal(past.forPage({...answer('a'), msgId: 'page-7'})[0].msgId, 'page-7');
+});
+
 test('the list of notes works beside a version and after it, but what the version sends at its end is dropped', () => {
   const {page, past} = showing();
   const beside = admitted(past, 'other');

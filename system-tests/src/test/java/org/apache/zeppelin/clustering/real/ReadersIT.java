@@ -315,6 +315,8 @@ public class ReadersIT {
       String later = slip(note, "later");
       assertHas(own.awaitHeard(LIST, later), secret);
       assertLacks(page.awaitHeard(LIST, later), secret);
+      // After 0.12.1, a page ignores a list without the id of its note.
+      assertEquals(note, page.heard(LIST).getLast().get("noteId").getAsString());
     }
   }
 

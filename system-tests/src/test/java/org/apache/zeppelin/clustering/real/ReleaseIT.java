@@ -10,6 +10,8 @@ import static org.junit.Assume.assumeTrue;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -210,6 +212,67 @@ public class ReleaseIT {
       assertEquals(403, bob.call(server, "GET", "/notebook/" + note, null).statusCode());
       awaitText(() -> ann.get(asked, "/notebook/search?q=walrus"), note);
       assertFalse(bob.get(server, "/notebook/search?q=walrus").toString().contains(note));
+    }
+  }
+
+  /** After 0.12.1, Zeppelin checks the rights before it takes the best 20 hits. */
+  @Test
+  public void privateHitsHideOthersOnlyAsInZeppelin() throws Exception {
+    String secret = ann.note(1, "many hits");
+    ann.permit(1, secret, List.of("ann"));
+    for (int i = 0; i < 25; i++) {
+      ann.paragraph(1, secret, "%md narwhal narwhal narwhal");
+    }
+    String open = ann.note(1, "one hit", "%md a narwhal among many other words of a longer text");
+    boolean filters = classOfRelease("search/SearchService").contains("function/Predicate");
+    for (int server = 1; server <= SERVERS; server++) {
+      int asked = server;
+      awaitText(() -> ann.get(asked, "/notebook/search?q=narwhal"), secret);
+      String hits = bob.raw(server, "/notebook/search?q=narwhal");
+      assertFalse(hits, hits.contains(secret));
+      assertTrue(hits, !filters || hits.contains(open));
+    }
+  }
+
+  @Test
+  public void onlyTheOpenNoteIsCloned() throws Exception {
+    String open = ann.note(1, "open", "%md open");
+    String other = ann.note(2, "other", "%md other");
+    try (Browser reading = Browser.open(ann, 3, open);
+        Browser listing = Browser.connect(ann, 3)) {
+      for (Browser page : List.of(reading, listing)) {
+        page.say("CLONE_NOTE", Map.of("id", other, "name", "/refused clone"));
+        page.awaitHeard("ERROR_INFO", "Open it first");
+      }
+      Map<String, String> request = Map.of("id", open, "name", "/the clone");
+      assertTrue(reading.ask("CLONE_NOTE", request, "NEW_NOTE").toString().contains("%md open"));
+    }
+    assertFalse(ann.raw(3, "/notebook").contains("refused clone"));
+  }
+
+  /** A release without the assistant has none of these routes. */
+  @Test
+  public void routesThatKnowOnlyOneServerAreRefused() throws Exception {
+    boolean exist = !classOfRelease("rest/AssistantConversationRestApi").isEmpty();
+    String note = ann.note(1, "assisted");
+    for (String route : List.of("/interpreter/status", "/notes/" + note + "/conversations")) {
+      String answer = ann.raw(2, route);
+      assertEquals(answer, exist, answer.startsWith("403") && answer.contains("cluster"));
+    }
+    if (exist) {
+      try (Browser page = Browser.open(ann, 2, note)) {
+        page.say("ASSISTANT_SEND_MESSAGE", Map.of("noteId", note, "content", "hello"));
+        page.awaitHeard("ERROR_INFO", "not supported in a cluster");
+      }
+    }
+  }
+
+  /** Returns the bytes of a class in the server's jar as text; empty if the jar lacks it. */
+  private String classOfRelease(String name) throws IOException {
+    try (var jars = Files.newDirectoryStream(Path.of(release, "lib"), "zeppelin-server-*.jar");
+        var jar = FileSystems.newFileSystem(jars.iterator().next())) {
+      Path file = jar.getPath("org/apache/zeppelin/" + name + ".class");
+      return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
     }
   }
 

@@ -47,7 +47,12 @@ final class Typist implements AutoCloseable {
     browser.logIn(url, user, password);
     boolean none =
         browser.run("return fetch('/').then(page => page.text())").contains("has no web interface");
-    browser.open(url + (classic && !none ? "/classic/" : "/"));
+    String start = "return fetch('/classic/').then(page => page.text())";
+    boolean old = classic && !none && browser.run(start).contains("ng-view");
+    if (classic && !none && !old) {
+      Skipped.part("Typist.classic", "a release with the classic interface");
+    }
+    browser.open(url + (old ? "/classic/" : "/"));
     if (none) {
       Skipped.part("Typist.interface", "a release with a web interface");
       browser.run(script("notebook") + " return ''");

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.AuthorizationService;
@@ -152,9 +153,10 @@ public interface Cluster {
   /**
    * Searches the indexes of all servers, instead of Zeppelin.
    *
+   * @param readable tests the id of a note; null if Zeppelin filters the hits afterwards
    * @return null if Zeppelin must search the index of this server, as a part of such a search
    */
-  List<Map<String, String>> search(String query);
+  List<Map<String, String>> search(String query, Predicate<String> readable);
 
   /**
    * Changes interpreter settings or repositories on all servers.

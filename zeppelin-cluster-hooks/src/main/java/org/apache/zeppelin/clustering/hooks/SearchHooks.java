@@ -54,9 +54,11 @@ final class SearchHooks {
 
   static final class Query {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static List<Map<String, String>> enter(@Advice.Argument(0) String query) {
+    static List<Map<String, String>> enter(
+        @Advice.Argument(0) String query,
+        @Advice.Argument(value = 1, optional = true) Predicate<String> readable) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster == null ? null : cluster.search(query);
+      return cluster == null ? null : cluster.search(query, readable);
     }
 
     @Advice.OnMethodExit

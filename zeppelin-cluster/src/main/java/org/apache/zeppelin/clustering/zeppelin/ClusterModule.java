@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.Caller;
@@ -378,8 +379,8 @@ public final class ClusterModule implements Cluster {
   }
 
   @Override
-  public List<Map<String, String>> search(String query) {
-    return joined.await().search().searchAll(query).orElse(null);
+  public List<Map<String, String>> search(String query, Predicate<String> readable) {
+    return joined.await().search().searchAll(query, readable).orElse(null);
   }
 
   @Override

@@ -151,17 +151,19 @@ final class MemberHistory implements HistoryRequests.Notes {
   /** Zeppelin's pages ask for the list only when they open a note. */
   private boolean showList(String noteId) throws IOException {
     if (notes.open.owners().owns(noteId) && !notes.pages.browsers.unwatched(noteId)) {
-      notes.pages.subscriptions.tell(noteId, visible.of(noteId).andThen(MemberHistory::message));
+      notes.pages.subscriptions.tell(
+          noteId, visible.of(noteId).andThen(versions -> message(noteId, versions)));
     }
     return true;
   }
 
-  private static Optional<String> message(List<StoredRevision> versions) {
+  private static Optional<String> message(String noteId, List<StoredRevision> versions) {
     return Optional.of(
         new Gson()
             .toJson(
                 new Message(Message.OP.LIST_REVISION_HISTORY)
                     .withMsgId(PageLinks.FOR_SCRIPT)
+                    .put("noteId", noteId)
                     .put("revisionList", OwnNotebookRepo.newestFirst(versions))));
   }
 

@@ -102,8 +102,8 @@ public class LaterReleaseHooksTest {
             .map(id -> Map.of("id", id))
             .collect(Collectors.toList());
     Cluster cluster = mock(Cluster.class);
-    when(cluster.search("walrus")).thenReturn(hits);
     Predicate<String> readable = "open"::equals;
+    when(cluster.search("walrus", readable)).thenReturn(hits);
     hooks.call(cluster);
     Method query = index.getClass().getMethod("query", String.class, Predicate.class);
     assertEquals(hits.subList(0, 2), query.invoke(index, "walrus", readable));

@@ -105,11 +105,13 @@ public class ClusterService {
     public void jobsChanged(java.lang.String message) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
 
     /**
-     * What the index of the called server has, best first; nobody's permissions are asked.
+     * What the index of the called server has, best first; nobody's permissions are asked. If its
+     * Zeppelin can do that, it passes over the notes with the ids in "hidden".
      * 
      * @param query
+     * @param hidden
      */
-    public java.util.List<SearchHit> search(java.lang.String query) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
+    public java.util.List<SearchHit> search(java.lang.String query, java.util.Set<java.lang.String> hidden) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException;
 
     /**
      * Returns when the segment, and all older ones that it needs, are on the disk of the called server
@@ -232,7 +234,7 @@ public class ClusterService {
 
     public void jobsChanged(java.lang.String message, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException;
 
-    public void search(java.lang.String query, org.apache.thrift.async.AsyncMethodCallback<java.util.List<SearchHit>> resultHandler) throws org.apache.thrift.TException;
+    public void search(java.lang.String query, java.util.Set<java.lang.String> hidden, org.apache.thrift.async.AsyncMethodCallback<java.util.List<SearchHit>> resultHandler) throws org.apache.thrift.TException;
 
     public void storeSegment(SegmentCall call, org.apache.thrift.async.AsyncMethodCallback<Void> resultHandler) throws org.apache.thrift.TException;
 
@@ -651,16 +653,17 @@ public class ClusterService {
     }
 
     @Override
-    public java.util.List<SearchHit> search(java.lang.String query) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
+    public java.util.List<SearchHit> search(java.lang.String query, java.util.Set<java.lang.String> hidden) throws org.apache.zeppelin.clustering.rpc.wire.UnavailableException, org.apache.thrift.TException
     {
-      send_search(query);
+      send_search(query, hidden);
       return recv_search();
     }
 
-    public void send_search(java.lang.String query) throws org.apache.thrift.TException
+    public void send_search(java.lang.String query, java.util.Set<java.lang.String> hidden) throws org.apache.thrift.TException
     {
       search_args args = new search_args();
       args.setQuery(query);
+      args.setHidden(hidden);
       sendBase("search", args);
     }
 
@@ -1458,18 +1461,20 @@ public class ClusterService {
     }
 
     @Override
-    public void search(java.lang.String query, org.apache.thrift.async.AsyncMethodCallback<java.util.List<SearchHit>> resultHandler) throws org.apache.thrift.TException {
+    public void search(java.lang.String query, java.util.Set<java.lang.String> hidden, org.apache.thrift.async.AsyncMethodCallback<java.util.List<SearchHit>> resultHandler) throws org.apache.thrift.TException {
       checkReady();
-      search_call method_call = new search_call(query, resultHandler, this, ___protocolFactory, ___transport);
+      search_call method_call = new search_call(query, hidden, resultHandler, this, ___protocolFactory, ___transport);
       this.___currentMethod = method_call;
       ___manager.call(method_call);
     }
 
     public static class search_call extends org.apache.thrift.async.TAsyncMethodCall<java.util.List<SearchHit>> {
       private java.lang.String query;
-      public search_call(java.lang.String query, org.apache.thrift.async.AsyncMethodCallback<java.util.List<SearchHit>> resultHandler, org.apache.thrift.async.TAsyncClient client, org.apache.thrift.protocol.TProtocolFactory protocolFactory, org.apache.thrift.transport.TNonblockingTransport transport) throws org.apache.thrift.TException {
+      private java.util.Set<java.lang.String> hidden;
+      public search_call(java.lang.String query, java.util.Set<java.lang.String> hidden, org.apache.thrift.async.AsyncMethodCallback<java.util.List<SearchHit>> resultHandler, org.apache.thrift.async.TAsyncClient client, org.apache.thrift.protocol.TProtocolFactory protocolFactory, org.apache.thrift.transport.TNonblockingTransport transport) throws org.apache.thrift.TException {
         super(client, protocolFactory, transport, resultHandler, false);
         this.query = query;
+        this.hidden = hidden;
       }
 
       @Override
@@ -1477,6 +1482,7 @@ public class ClusterService {
         prot.writeMessageBegin(new org.apache.thrift.protocol.TMessage("search", org.apache.thrift.protocol.TMessageType.CALL, 0));
         search_args args = new search_args();
         args.setQuery(query);
+        args.setHidden(hidden);
         args.write(prot);
         prot.writeMessageEnd();
       }
@@ -2425,7 +2431,7 @@ public class ClusterService {
       public search_result getResult(I iface, search_args args) throws org.apache.thrift.TException {
         search_result result = getEmptyResultInstance();
         try {
-          result.success = iface.search(args.query);
+          result.success = iface.search(args.query, args.hidden);
         } catch (org.apache.zeppelin.clustering.rpc.wire.UnavailableException unavailable) {
           result.unavailable = unavailable;
         }
@@ -3968,7 +3974,7 @@ public class ClusterService {
 
       @Override
       public void start(I iface, search_args args, org.apache.thrift.async.AsyncMethodCallback<java.util.List<SearchHit>> resultHandler) throws org.apache.thrift.TException {
-        iface.search(args.query,resultHandler);
+        iface.search(args.query, args.hidden,resultHandler);
       }
     }
 
@@ -16818,15 +16824,18 @@ public class ClusterService {
     private static final org.apache.thrift.protocol.TStruct STRUCT_DESC = new org.apache.thrift.protocol.TStruct("search_args");
 
     private static final org.apache.thrift.protocol.TField QUERY_FIELD_DESC = new org.apache.thrift.protocol.TField("query", org.apache.thrift.protocol.TType.STRING, (short)1);
+    private static final org.apache.thrift.protocol.TField HIDDEN_FIELD_DESC = new org.apache.thrift.protocol.TField("hidden", org.apache.thrift.protocol.TType.SET, (short)2);
 
     private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new search_argsStandardSchemeFactory();
     private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new search_argsTupleSchemeFactory();
 
     private @org.apache.thrift.annotation.Nullable java.lang.String query; // required
+    private @org.apache.thrift.annotation.Nullable java.util.Set<java.lang.String> hidden; // required
 
     /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
     public enum _Fields implements org.apache.thrift.TFieldIdEnum {
-      QUERY((short)1, "query");
+      QUERY((short)1, "query"),
+      HIDDEN((short)2, "hidden");
 
       private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -16844,6 +16853,8 @@ public class ClusterService {
         switch(fieldId) {
           case 1: // QUERY
             return QUERY;
+          case 2: // HIDDEN
+            return HIDDEN;
           default:
             return null;
         }
@@ -16892,18 +16903,25 @@ public class ClusterService {
       java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
       tmpMap.put(_Fields.QUERY, new org.apache.thrift.meta_data.FieldMetaData("query", org.apache.thrift.TFieldRequirementType.DEFAULT, 
           new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
+      tmpMap.put(_Fields.HIDDEN, new org.apache.thrift.meta_data.FieldMetaData("hidden", org.apache.thrift.TFieldRequirementType.DEFAULT, 
+          new org.apache.thrift.meta_data.SetMetaData(org.apache.thrift.protocol.TType.SET, 
+              new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
       metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
       org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(search_args.class, metaDataMap);
     }
 
     public search_args() {
+      this.hidden = new java.util.HashSet<java.lang.String>();
+
     }
 
     public search_args(
-      java.lang.String query)
+      java.lang.String query,
+      java.util.Set<java.lang.String> hidden)
     {
       this();
       this.query = query;
+      this.hidden = hidden;
     }
 
     /**
@@ -16912,6 +16930,10 @@ public class ClusterService {
     public search_args(search_args other) {
       if (other.isSetQuery()) {
         this.query = other.query;
+      }
+      if (other.isSetHidden()) {
+        java.util.Set<java.lang.String> __this__hidden = new java.util.HashSet<java.lang.String>(other.hidden);
+        this.hidden = __this__hidden;
       }
     }
 
@@ -16923,6 +16945,8 @@ public class ClusterService {
     @Override
     public void clear() {
       this.query = null;
+      this.hidden = new java.util.HashSet<java.lang.String>();
+
     }
 
     @org.apache.thrift.annotation.Nullable
@@ -16950,6 +16974,47 @@ public class ClusterService {
       }
     }
 
+    public int getHiddenSize() {
+      return (this.hidden == null) ? 0 : this.hidden.size();
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public java.util.Iterator<java.lang.String> getHiddenIterator() {
+      return (this.hidden == null) ? null : this.hidden.iterator();
+    }
+
+    public void addToHidden(java.lang.String elem) {
+      if (this.hidden == null) {
+        this.hidden = new java.util.HashSet<java.lang.String>();
+      }
+      this.hidden.add(elem);
+    }
+
+    @org.apache.thrift.annotation.Nullable
+    public java.util.Set<java.lang.String> getHidden() {
+      return this.hidden;
+    }
+
+    public search_args setHidden(@org.apache.thrift.annotation.Nullable java.util.Set<java.lang.String> hidden) {
+      this.hidden = hidden;
+      return this;
+    }
+
+    public void unsetHidden() {
+      this.hidden = null;
+    }
+
+    /** Returns true if field hidden is set (has been assigned a value) and false otherwise */
+    public boolean isSetHidden() {
+      return this.hidden != null;
+    }
+
+    public void setHiddenIsSet(boolean value) {
+      if (!value) {
+        this.hidden = null;
+      }
+    }
+
     @Override
     public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
       switch (field) {
@@ -16958,6 +17023,14 @@ public class ClusterService {
           unsetQuery();
         } else {
           setQuery((java.lang.String)value);
+        }
+        break;
+
+      case HIDDEN:
+        if (value == null) {
+          unsetHidden();
+        } else {
+          setHidden((java.util.Set<java.lang.String>)value);
         }
         break;
 
@@ -16970,6 +17043,9 @@ public class ClusterService {
       switch (field) {
       case QUERY:
         return getQuery();
+
+      case HIDDEN:
+        return getHidden();
 
       }
       throw new java.lang.IllegalStateException();
@@ -16985,6 +17061,8 @@ public class ClusterService {
       switch (field) {
       case QUERY:
         return isSetQuery();
+      case HIDDEN:
+        return isSetHidden();
       }
       throw new java.lang.IllegalStateException();
     }
@@ -17011,6 +17089,15 @@ public class ClusterService {
           return false;
       }
 
+      boolean this_present_hidden = true && this.isSetHidden();
+      boolean that_present_hidden = true && that.isSetHidden();
+      if (this_present_hidden || that_present_hidden) {
+        if (!(this_present_hidden && that_present_hidden))
+          return false;
+        if (!this.hidden.equals(that.hidden))
+          return false;
+      }
+
       return true;
     }
 
@@ -17021,6 +17108,10 @@ public class ClusterService {
       hashCode = hashCode * 8191 + ((isSetQuery()) ? 131071 : 524287);
       if (isSetQuery())
         hashCode = hashCode * 8191 + query.hashCode();
+
+      hashCode = hashCode * 8191 + ((isSetHidden()) ? 131071 : 524287);
+      if (isSetHidden())
+        hashCode = hashCode * 8191 + hidden.hashCode();
 
       return hashCode;
     }
@@ -17039,6 +17130,16 @@ public class ClusterService {
       }
       if (isSetQuery()) {
         lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.query, other.query);
+        if (lastComparison != 0) {
+          return lastComparison;
+        }
+      }
+      lastComparison = java.lang.Boolean.compare(isSetHidden(), other.isSetHidden());
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+      if (isSetHidden()) {
+        lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.hidden, other.hidden);
         if (lastComparison != 0) {
           return lastComparison;
         }
@@ -17072,6 +17173,14 @@ public class ClusterService {
         sb.append("null");
       } else {
         sb.append(this.query);
+      }
+      first = false;
+      if (!first) sb.append(", ");
+      sb.append("hidden:");
+      if (this.hidden == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.hidden);
       }
       first = false;
       sb.append(")");
@@ -17127,6 +17236,24 @@ public class ClusterService {
                 org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
               }
               break;
+            case 2: // HIDDEN
+              if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
+                {
+                  org.apache.thrift.protocol.TSet _set52 = iprot.readSetBegin();
+                  struct.hidden = new java.util.HashSet<java.lang.String>(2*_set52.size);
+                  @org.apache.thrift.annotation.Nullable java.lang.String _elem53;
+                  for (int _i54 = 0; _i54 < _set52.size; ++_i54)
+                  {
+                    _elem53 = iprot.readString();
+                    struct.hidden.add(_elem53);
+                  }
+                  iprot.readSetEnd();
+                }
+                struct.setHiddenIsSet(true);
+              } else { 
+                org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+              }
+              break;
             default:
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
           }
@@ -17146,6 +17273,18 @@ public class ClusterService {
         if (struct.query != null) {
           oprot.writeFieldBegin(QUERY_FIELD_DESC);
           oprot.writeString(struct.query);
+          oprot.writeFieldEnd();
+        }
+        if (struct.hidden != null) {
+          oprot.writeFieldBegin(HIDDEN_FIELD_DESC);
+          {
+            oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.hidden.size()));
+            for (java.lang.String _iter55 : struct.hidden)
+            {
+              oprot.writeString(_iter55);
+            }
+            oprot.writeSetEnd();
+          }
           oprot.writeFieldEnd();
         }
         oprot.writeFieldStop();
@@ -17170,19 +17309,44 @@ public class ClusterService {
         if (struct.isSetQuery()) {
           optionals.set(0);
         }
-        oprot.writeBitSet(optionals, 1);
+        if (struct.isSetHidden()) {
+          optionals.set(1);
+        }
+        oprot.writeBitSet(optionals, 2);
         if (struct.isSetQuery()) {
           oprot.writeString(struct.query);
+        }
+        if (struct.isSetHidden()) {
+          {
+            oprot.writeI32(struct.hidden.size());
+            for (java.lang.String _iter56 : struct.hidden)
+            {
+              oprot.writeString(_iter56);
+            }
+          }
         }
       }
 
       @Override
       public void read(org.apache.thrift.protocol.TProtocol prot, search_args struct) throws org.apache.thrift.TException {
         org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-        java.util.BitSet incoming = iprot.readBitSet(1);
+        java.util.BitSet incoming = iprot.readBitSet(2);
         if (incoming.get(0)) {
           struct.query = iprot.readString();
           struct.setQueryIsSet(true);
+        }
+        if (incoming.get(1)) {
+          {
+            org.apache.thrift.protocol.TSet _set57 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.hidden = new java.util.HashSet<java.lang.String>(2*_set57.size);
+            @org.apache.thrift.annotation.Nullable java.lang.String _elem58;
+            for (int _i59 = 0; _i59 < _set57.size; ++_i59)
+            {
+              _elem58 = iprot.readString();
+              struct.hidden.add(_elem58);
+            }
+          }
+          struct.setHiddenIsSet(true);
         }
       }
     }
@@ -17603,14 +17767,14 @@ public class ClusterService {
             case 0: // SUCCESS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list52 = iprot.readListBegin();
-                  struct.success = new java.util.ArrayList<SearchHit>(_list52.size);
-                  @org.apache.thrift.annotation.Nullable SearchHit _elem53;
-                  for (int _i54 = 0; _i54 < _list52.size; ++_i54)
+                  org.apache.thrift.protocol.TList _list60 = iprot.readListBegin();
+                  struct.success = new java.util.ArrayList<SearchHit>(_list60.size);
+                  @org.apache.thrift.annotation.Nullable SearchHit _elem61;
+                  for (int _i62 = 0; _i62 < _list60.size; ++_i62)
                   {
-                    _elem53 = new SearchHit();
-                    _elem53.read(iprot);
-                    struct.success.add(_elem53);
+                    _elem61 = new SearchHit();
+                    _elem61.read(iprot);
+                    struct.success.add(_elem61);
                   }
                   iprot.readListEnd();
                 }
@@ -17648,9 +17812,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SUCCESS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.success.size()));
-            for (SearchHit _iter55 : struct.success)
+            for (SearchHit _iter63 : struct.success)
             {
-              _iter55.write(oprot);
+              _iter63.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -17690,9 +17854,9 @@ public class ClusterService {
         if (struct.isSetSuccess()) {
           {
             oprot.writeI32(struct.success.size());
-            for (SearchHit _iter56 : struct.success)
+            for (SearchHit _iter64 : struct.success)
             {
-              _iter56.write(oprot);
+              _iter64.write(oprot);
             }
           }
         }
@@ -17707,14 +17871,14 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(2);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list57 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.success = new java.util.ArrayList<SearchHit>(_list57.size);
-            @org.apache.thrift.annotation.Nullable SearchHit _elem58;
-            for (int _i59 = 0; _i59 < _list57.size; ++_i59)
+            org.apache.thrift.protocol.TList _list65 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.success = new java.util.ArrayList<SearchHit>(_list65.size);
+            @org.apache.thrift.annotation.Nullable SearchHit _elem66;
+            for (int _i67 = 0; _i67 < _list65.size; ++_i67)
             {
-              _elem58 = new SearchHit();
-              _elem58.read(iprot);
-              struct.success.add(_elem58);
+              _elem66 = new SearchHit();
+              _elem66.read(iprot);
+              struct.success.add(_elem66);
             }
           }
           struct.setSuccessIsSet(true);
@@ -18933,14 +19097,14 @@ public class ClusterService {
             case 1: // CALLS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list60 = iprot.readListBegin();
-                  struct.calls = new java.util.ArrayList<SegmentCall>(_list60.size);
-                  @org.apache.thrift.annotation.Nullable SegmentCall _elem61;
-                  for (int _i62 = 0; _i62 < _list60.size; ++_i62)
+                  org.apache.thrift.protocol.TList _list68 = iprot.readListBegin();
+                  struct.calls = new java.util.ArrayList<SegmentCall>(_list68.size);
+                  @org.apache.thrift.annotation.Nullable SegmentCall _elem69;
+                  for (int _i70 = 0; _i70 < _list68.size; ++_i70)
                   {
-                    _elem61 = new SegmentCall();
-                    _elem61.read(iprot);
-                    struct.calls.add(_elem61);
+                    _elem69 = new SegmentCall();
+                    _elem69.read(iprot);
+                    struct.calls.add(_elem69);
                   }
                   iprot.readListEnd();
                 }
@@ -18969,9 +19133,9 @@ public class ClusterService {
           oprot.writeFieldBegin(CALLS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.calls.size()));
-            for (SegmentCall _iter63 : struct.calls)
+            for (SegmentCall _iter71 : struct.calls)
             {
-              _iter63.write(oprot);
+              _iter71.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -19003,9 +19167,9 @@ public class ClusterService {
         if (struct.isSetCalls()) {
           {
             oprot.writeI32(struct.calls.size());
-            for (SegmentCall _iter64 : struct.calls)
+            for (SegmentCall _iter72 : struct.calls)
             {
-              _iter64.write(oprot);
+              _iter72.write(oprot);
             }
           }
         }
@@ -19017,14 +19181,14 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(1);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list65 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.calls = new java.util.ArrayList<SegmentCall>(_list65.size);
-            @org.apache.thrift.annotation.Nullable SegmentCall _elem66;
-            for (int _i67 = 0; _i67 < _list65.size; ++_i67)
+            org.apache.thrift.protocol.TList _list73 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.calls = new java.util.ArrayList<SegmentCall>(_list73.size);
+            @org.apache.thrift.annotation.Nullable SegmentCall _elem74;
+            for (int _i75 = 0; _i75 < _list73.size; ++_i75)
             {
-              _elem66 = new SegmentCall();
-              _elem66.read(iprot);
-              struct.calls.add(_elem66);
+              _elem74 = new SegmentCall();
+              _elem74.read(iprot);
+              struct.calls.add(_elem74);
             }
           }
           struct.setCallsIsSet(true);
@@ -21048,14 +21212,14 @@ public class ClusterService {
             case 1: // SEGMENTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list68 = iprot.readListBegin();
-                  struct.segments = new java.util.ArrayList<SegmentCall>(_list68.size);
-                  @org.apache.thrift.annotation.Nullable SegmentCall _elem69;
-                  for (int _i70 = 0; _i70 < _list68.size; ++_i70)
+                  org.apache.thrift.protocol.TList _list76 = iprot.readListBegin();
+                  struct.segments = new java.util.ArrayList<SegmentCall>(_list76.size);
+                  @org.apache.thrift.annotation.Nullable SegmentCall _elem77;
+                  for (int _i78 = 0; _i78 < _list76.size; ++_i78)
                   {
-                    _elem69 = new SegmentCall();
-                    _elem69.read(iprot);
-                    struct.segments.add(_elem69);
+                    _elem77 = new SegmentCall();
+                    _elem77.read(iprot);
+                    struct.segments.add(_elem77);
                   }
                   iprot.readListEnd();
                 }
@@ -21084,9 +21248,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SEGMENTS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.segments.size()));
-            for (SegmentCall _iter71 : struct.segments)
+            for (SegmentCall _iter79 : struct.segments)
             {
-              _iter71.write(oprot);
+              _iter79.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -21118,9 +21282,9 @@ public class ClusterService {
         if (struct.isSetSegments()) {
           {
             oprot.writeI32(struct.segments.size());
-            for (SegmentCall _iter72 : struct.segments)
+            for (SegmentCall _iter80 : struct.segments)
             {
-              _iter72.write(oprot);
+              _iter80.write(oprot);
             }
           }
         }
@@ -21132,14 +21296,14 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(1);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list73 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.segments = new java.util.ArrayList<SegmentCall>(_list73.size);
-            @org.apache.thrift.annotation.Nullable SegmentCall _elem74;
-            for (int _i75 = 0; _i75 < _list73.size; ++_i75)
+            org.apache.thrift.protocol.TList _list81 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.segments = new java.util.ArrayList<SegmentCall>(_list81.size);
+            @org.apache.thrift.annotation.Nullable SegmentCall _elem82;
+            for (int _i83 = 0; _i83 < _list81.size; ++_i83)
             {
-              _elem74 = new SegmentCall();
-              _elem74.read(iprot);
-              struct.segments.add(_elem74);
+              _elem82 = new SegmentCall();
+              _elem82.read(iprot);
+              struct.segments.add(_elem82);
             }
           }
           struct.setSegmentsIsSet(true);
@@ -21642,13 +21806,13 @@ public class ClusterService {
             case 0: // SUCCESS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list76 = iprot.readListBegin();
-                  struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list76.size);
-                  @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem77;
-                  for (int _i78 = 0; _i78 < _list76.size; ++_i78)
+                  org.apache.thrift.protocol.TList _list84 = iprot.readListBegin();
+                  struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list84.size);
+                  @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem85;
+                  for (int _i86 = 0; _i86 < _list84.size; ++_i86)
                   {
-                    _elem77 = iprot.readBinary();
-                    struct.success.add(_elem77);
+                    _elem85 = iprot.readBinary();
+                    struct.success.add(_elem85);
                   }
                   iprot.readListEnd();
                 }
@@ -21695,9 +21859,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SUCCESS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.success.size()));
-            for (java.nio.ByteBuffer _iter79 : struct.success)
+            for (java.nio.ByteBuffer _iter87 : struct.success)
             {
-              oprot.writeBinary(_iter79);
+              oprot.writeBinary(_iter87);
             }
             oprot.writeListEnd();
           }
@@ -21745,9 +21909,9 @@ public class ClusterService {
         if (struct.isSetSuccess()) {
           {
             oprot.writeI32(struct.success.size());
-            for (java.nio.ByteBuffer _iter80 : struct.success)
+            for (java.nio.ByteBuffer _iter88 : struct.success)
             {
-              oprot.writeBinary(_iter80);
+              oprot.writeBinary(_iter88);
             }
           }
         }
@@ -21765,13 +21929,13 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(3);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list81 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-            struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list81.size);
-            @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem82;
-            for (int _i83 = 0; _i83 < _list81.size; ++_i83)
+            org.apache.thrift.protocol.TList _list89 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list89.size);
+            @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem90;
+            for (int _i91 = 0; _i91 < _list89.size; ++_i91)
             {
-              _elem82 = iprot.readBinary();
-              struct.success.add(_elem82);
+              _elem90 = iprot.readBinary();
+              struct.success.add(_elem90);
             }
           }
           struct.setSuccessIsSet(true);

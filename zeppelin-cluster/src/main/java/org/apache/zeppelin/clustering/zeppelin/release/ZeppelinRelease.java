@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
@@ -286,14 +287,18 @@ public final class ZeppelinRelease {
     }
   }
 
-  /** Returns the hits in one index, whoever may read them. */
+  /**
+   * Returns the best hits in one index, whoever may read them.
+   *
+   * @param hidden ids of notes that take no place among them; no effect up to Zeppelin 0.12.1
+   */
   @SuppressWarnings("unchecked")
-  public List<Map<String, String>> query(SearchService index, String query) {
-    Predicate<String> allNotes = noteId -> true;
+  public List<Map<String, String>> query(SearchService index, String query, Set<String> hidden) {
+    Predicate<String> wanted = noteId -> !hidden.contains(noteId);
     try {
       return (List<Map<String, String>>)
           (Adaptations.QUERY_READABLE.exists()
-              ? Adaptations.QUERY_READABLE.call(index, query, allNotes)
+              ? Adaptations.QUERY_READABLE.call(index, query, wanted)
               : Adaptations.QUERY.call(index, query));
     } catch (InvocationTargetException e) {
       throw new IllegalStateException("The search has failed: " + e.getCause(), e.getCause());

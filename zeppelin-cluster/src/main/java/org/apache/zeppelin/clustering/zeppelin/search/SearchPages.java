@@ -207,15 +207,25 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     LOGGER.info("Deleted entries dropped from the search index");
   }
 
-  /** Returns the hits of all servers; empty while the calling thread searches the own index. */
-  public Optional<List<Map<String, String>>> searchAll(String query) {
+  /**
+   * Returns the hits of all servers; empty while the calling thread searches the own index.
+   *
+   * @param readable tests the id of a note; null if Zeppelin filters the hits afterwards
+   */
+  public Optional<List<Map<String, String>>> searchAll(String query, Predicate<String> readable) {
     if (own.isSet()) {
       return Optional.empty();
     }
+    Set<String> hidden =
+        readable == null
+            ? Set.of()
+            : notes.getNotesInfo().keySet().stream()
+                .filter(readable.negate())
+                .collect(Collectors.toSet());
     CompletableFuture<Map<String, List<SearchHit>>> others =
         CompletableFuture.supplyAsync(
-            () -> searchOthers(query), task -> DaemonThreads.start("cluster-calls", task));
-    List<SearchHit> here = search(query);
+            () -> searchOthers(query, hidden), task -> DaemonThreads.start("cluster-calls", task));
+    List<SearchHit> here = search(query, hidden);
     Map<String, List<SearchHit>> answers = others.join();
     answers.put(services.servers().id(), here);
     List<Map<String, String>> all = new ArrayList<>();
@@ -229,17 +239,17 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     return Optional.of(all);
   }
 
-  private Map<String, List<SearchHit>> searchOthers(String query) {
+  private Map<String, List<SearchHit>> searchOthers(String query, Set<String> hidden) {
     return peers.callOthers(
         services.servers().id(),
         services.config().get(Settings.CALL_TIMEOUT_MS),
-        client -> client.search(query),
+        client -> client.search(query, hidden),
         (other, e) ->
             LOGGER.warn("Search index of a server not searched, no answer server={}", other, e));
   }
 
   @Override
-  public List<SearchHit> search(String query) {
+  public List<SearchHit> search(String query, Set<String> hidden) {
     SearchService present = index.get();
     if (present == null) {
       return List.of();
@@ -249,7 +259,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     refreshing.readLock().lock();
     try {
       writes.commit();
-      found = own.call(() -> zeppelin.query(present, query));
+      found = own.call(() -> zeppelin.query(present, query, hidden));
     } finally {
       refreshing.readLock().unlock();
     }

@@ -12,6 +12,7 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.IndexWrites;
@@ -45,7 +46,7 @@ public class SearchPagesTest {
         .thenAnswer(call -> call.<NoteUse<?>>getArgument(3).with(note));
     doAnswer(call -> steps.add("index")).when(zeppelin).index(any(), any());
     SearchService index = mock(SearchService.class);
-    when(zeppelin.query(index, "word"))
+    when(zeppelin.query(index, "word", Set.of()))
         .thenAnswer(
             call -> {
               steps.add("query");
@@ -66,8 +67,8 @@ public class SearchPagesTest {
     when(open.owners().owns("note")).thenReturn(true);
     pages.saved("note");
     pages.saved("note");
-    pages.search("word");
-    pages.search("word");
+    pages.search("word", Set.of());
+    pages.search("word", Set.of());
     assertEquals(List.of("index", "query", "query"), steps);
   }
 
@@ -76,16 +77,16 @@ public class SearchPagesTest {
     when(open.owners().owns("note")).thenReturn(true);
     pages.saved("note");
     when(note.isPersonalizedMode()).thenReturn(true);
-    pages.search("word");
+    pages.search("word", Set.of());
     assertEquals(List.of("query"), steps);
   }
 
   @Test
   public void aSavedNoteIsIndexedWhenThisServerOwnsItAgain() {
     pages.saved("note");
-    pages.search("word");
+    pages.search("word", Set.of());
     when(open.owners().owns("note")).thenReturn(true);
-    pages.search("word");
+    pages.search("word", Set.of());
     assertEquals(List.of("query", "index", "query"), steps);
   }
 }

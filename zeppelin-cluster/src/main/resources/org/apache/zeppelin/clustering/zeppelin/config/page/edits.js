@@ -505,8 +505,11 @@ export class Edits {
     return {...own, text: this.usedEditor(id)?.read() ?? forEditors(this.wanted(id))};
   }
 
-  /** Lets the page draw the note anew, which replaces all editors and takes seconds. */
-  showWhole() {
+  /**
+   * Lets the page draw the note anew, which replaces all editors and takes seconds.
+   * @param {string} [msgId] of the request that this answers
+   */
+  showWhole(msgId) {
     /* Runs take the saved values of the note, and a new box would not save its text. */
     this.formDrafts.delete(WHOLE_NOTE);
     if (this.hidden) {
@@ -515,7 +518,7 @@ export class Edits {
     const paragraphs = this.note.paragraphs.map((each) => this.withOwnChanges(each));
     this.hidden = false;
     this.redrawDue = false;
-    this.page.show({op: 'NOTE', data: {note: {...this.note, paragraphs}}});
+    this.page.show({op: 'NOTE', data: {note: {...this.note, paragraphs}}, msgId});
   }
 
   /** @param {Message} message */
@@ -728,8 +731,9 @@ export class Edits {
    * @param {Note} note
    * @param {number | undefined} saved as for `settle`; absent for a note that `fits`
    * @param {boolean} whole whether the page gets the whole note, which replaces its editors
+   * @param {string} [msgId] as for `showWhole`
    */
-  replace(note, saved, whole) {
+  replace(note, saved, whole, msgId) {
     const texts = new Map(note.paragraphs.map((each) => [each.id, each.text ?? '']));
     const old = this.note;
     this.addDrafts(old.paragraphs.filter(({id, text}) =>
@@ -769,7 +773,7 @@ export class Edits {
     }
     note.paragraphs.forEach((each) => this.conflicts.read(each, old.paragraphs.find(({id}) => id === each.id)));
     if (whole) {
-      this.showWhole();
+      this.showWhole(msgId);
     } else if (!this.hidden) {
       differences(old, note, new Set([...started, ...otherTexts])).forEach((message) => this.show(message));
       otherTexts.forEach((id) => this.page.markAsSent(id));

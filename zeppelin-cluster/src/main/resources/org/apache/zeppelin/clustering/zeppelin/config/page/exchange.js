@@ -52,6 +52,16 @@ const LARGE_CHARS = 65536;
 const ANSWER_TICKS = 40;
 const MAX_PAUSE_TICKS = 8;
 
+/**
+ * After Zeppelin 0.12.1, a page and its server drop a text whose checksum does not fit. This script merges texts, so
+ * the checksums of a page are about other ones. It has its own digests.
+ * @param {Message} message
+ */
+function dropChecksums({data}) {
+  delete data?.baseChecksum;
+  delete data?.afterChecksum;
+}
+
 export class Exchange {
   /**
    * @param {string} id random, for each page
@@ -160,6 +170,7 @@ export class Exchange {
   /** @param {Message} message */
   fromPage(message) {
     const {op, data, principal, ticket, roles} = message;
+    dropChecksums(message);
     if (this.login && this.login.ticket !== ticket) {
       this.logOut();
     }
@@ -389,7 +400,7 @@ export class Exchange {
     if (this.view && id) {
       this.known = this.known.size > 0 ? this.known : longTexts(this.edits?.note);
       const known = [...this.known.keys()].join(' ');
-      this.transmit({op: this.asked ? this.view.op : 'GET_NOTE', data: {id, known}}, 'open');
+      this.transmit({op: this.asked ? this.view.op : 'GET_NOTE', data: {id, known}, msgId: this.asked ? this.view.msgId : undefined}, 'open');
     } else {
       this.transmit(this.view ?? {op: 'PING'}, 'other');
     }
@@ -487,6 +498,7 @@ export class Exchange {
   /** @param {Message} message */
   fromServer(message) {
     const {op, data} = message;
+    dropChecksums(message);
     /* Both interfaces export the note as they have received it. */
     delete (data?.note ?? data)?.info?.clusterReceipts;
     this.patches ||= op === 'COLLABORATIVE_MODE_STATUS';
@@ -557,10 +569,10 @@ export class Exchange {
       this.unannounced = false;
       this.checkNumbers(announced.receipt);
       if (this.edits) {
-        this.edits.replace(note, announced.receipt.saved ?? 0, this.asked);
+        this.edits.replace(note, announced.receipt.saved ?? 0, this.asked, message.msgId);
       } else {
         this.edits = new Edits(note, this.page, this.requests);
-        this.edits.showWhole();
+        this.edits.showWhole(message.msgId);
       }
       this.opened();
       /* A run can end between the reading of the note and its sending. */

@@ -148,7 +148,7 @@ export class Past {
     }
     if (op === 'NOTE_REVISION') {
       const awaited = this.isOpen() && isSameVersion(data, this.request?.data);
-      return awaited ? this.draw(data.note, 'This version of the note is gone.') : [];
+      return awaited ? this.draw(data.note, 'This version of the note is gone.', message.msgId) : [];
     }
     if (this.isOpen() && this.state === 'asked' && (op === 'ERROR_INFO' || op === 'AUTH_INFO')) {
       return [...this.draw(undefined, data.info), message];
@@ -162,13 +162,14 @@ export class Past {
   /**
    * @param {Note | undefined} version
    * @param {string} reason why there is none
+   * @param {string} [msgId] of the request that this answers
    * @returns {Message[]}
    */
-  draw(version, reason) {
+  draw(version, reason, msgId) {
     this.state = version ? 'shown' : 'unavailable';
     const note = version ? unfolded(version) : unavailable(this.request?.data.noteId, reason);
     return [
-      {op: 'NOTE_REVISION', data: {...this.request?.data, note}},
+      {op: 'NOTE_REVISION', data: {...this.request?.data, note}, msgId},
       /* The new interface draws the forms of the whole note only for this message. */
       {op: 'SAVE_NOTE_FORMS', data: {formsData: {forms: note.noteForms ?? {}, params: note.noteParams ?? {}}}},
     ];
