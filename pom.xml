@@ -54,6 +54,10 @@
     <commons-io.version>2.22.0</commons-io.version>
     <commons-text.version>1.15.0</commons-text.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
+    <!-- JGit 7 needs Java 17. -->
+    <jgit.version>6.10.1.202505221210-r</jgit.version>
+    <javaewah.version>1.3.1</javaewah.version>
     <thrift.version>0.25.0</thrift.version>
     <bytebuddy.version>1.18.18-jdk5</bytebuddy.version>
     <picocli.version>4.7.7</picocli.version>
@@ -398,11 +402,12 @@
             <failOnMissing>true</failOnMissing>
             <failOnBlacklist>true</failOnBlacklist>
             <licenseMerges>
-              <licenseMerge>Apache-2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, version 2.0|The Apache Software License, Version 2.0|Apache License Version 2.0</licenseMerge>
+              <licenseMerge>Apache-2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, version 2.0|The Apache Software License, Version 2.0|Apache License Version 2.0|Apache 2</licenseMerge>
               <licenseMerge>Bouncy Castle Licence (MIT)|Bouncy Castle Licence</licenseMerge>
             </licenseMerges>
             <includedLicenses>
               <includedLicense>Apache-2.0</includedLicense>
+              <includedLicense>BSD-3-Clause</includedLicense>
               <includedLicense>Bouncy Castle Licence (MIT)</includedLicense>
             </includedLicenses>
           </configuration>

@@ -78,7 +78,7 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
-    <!-- Zeppelin has older releases of the next three. The parent pom must not manage their versions,
+    <!-- Zeppelin has older releases of the next six. The parent pom must not manage their versions,
          because that would also change the Zeppelin of the tests. -->
     <dependency>
       <groupId>com.google.guava</groupId>
@@ -120,6 +120,23 @@
           <artifactId>commons-lang3</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jgit</groupId>
+      <artifactId>org.eclipse.jgit</artifactId>
+      <version>${jgit.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.googlecode.javaewah</groupId>
+      <artifactId>JavaEWAH</artifactId>
+      <version>${javaewah.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+      <version>${commons-codec.version}</version>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <!-- In unit tests, Zeppelin gets our Commons Text, which fails with its Commons Lang. -->
@@ -167,8 +184,8 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>ratis-server,ratis-thirdparty-misc,byte-buddy,guava,commons-io,commons-text</includeArtifactIds>
-              <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/DEPENDENCIES</includes>
+              <includeArtifactIds>ratis-server,ratis-thirdparty-misc,byte-buddy,guava,commons-io,commons-text,commons-codec,org.eclipse.jgit</includeArtifactIds>
+              <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/DEPENDENCIES,about.html</includes>
               <overWriteReleases>true</overWriteReleases>
               <stripVersion>true</stripVersion>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
@@ -245,6 +262,18 @@
                   <pattern>org.apache.commons.text</pattern>
                   <shadedPattern>org.apache.zeppelin.clustering.shaded.commons.text</shadedPattern>
                 </relocation>
+                <relocation>
+                  <pattern>org.apache.commons.codec</pattern>
+                  <shadedPattern>org.apache.zeppelin.clustering.shaded.commons.codec</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.eclipse.jgit</pattern>
+                  <shadedPattern>org.apache.zeppelin.clustering.shaded.jgit</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.googlecode.javaewah</pattern>
+                  <shadedPattern>org.apache.zeppelin.clustering.shaded.javaewah</shadedPattern>
+                </relocation>
               </relocations>
               <filters>
                 <filter>
@@ -265,6 +294,14 @@
                   <artifact>org.apache.commons:commons-text</artifact>
                   <includes>
                     <include>org/apache/commons/text/similarity/**</include>
+                    <include>META-INF/maven/**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <!-- Excludes an invalid signature, and the files for OSGi. -->
+                  <artifact>org.eclipse.jgit:*</artifact>
+                  <includes>
+                    <include>org/eclipse/jgit/**</include>
                     <include>META-INF/maven/**</include>
                   </includes>
                 </filter>

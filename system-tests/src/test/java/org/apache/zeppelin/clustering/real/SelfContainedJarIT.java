@@ -139,6 +139,7 @@ public class SelfContainedJarIT {
             "com.google.guava:guava:",
             "commons-io:commons-io:",
             "org.apache.commons:commons-text:",
+            "org.eclipse.jgit:org.eclipse.jgit:",
             "info.picocli:picocli:",
             "io.github.hakky54:ayza:",
             "org.bouncycastle:bcprov-jdk18on:")) {

@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -41,11 +43,9 @@ import org.eclipse.jgit.lib.TreeFormatter;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevSort;
 import org.eclipse.jgit.revwalk.RevWalk;
-import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.eclipse.jgit.treewalk.EmptyTreeIterator;
 import org.eclipse.jgit.treewalk.TreeWalk;
 import org.eclipse.jgit.treewalk.filter.TreeFilter;
-import org.eclipse.jgit.util.FS;
 
 /**
  * Writes the revisions of all notes as the Git history of a notebook directory, one commit for each
@@ -171,10 +171,7 @@ final class GitExport {
    * @param names the new names of files, by their names there; other files keep theirs
    */
   void addRenamed(Path notebook, Map<String, String> names) throws IOException {
-    try (Repository from =
-            new FileRepositoryBuilder()
-                .setGitDir(notebook.resolve(Constants.DOT_GIT).toFile())
-                .build();
+    try (Repository from = GitRepositories.at(notebook.resolve(Constants.DOT_GIT)).build();
         RevWalk commits = new RevWalk(from);
         TreeWalk changed = new TreeWalk(from)) {
       if (Files.exists(notebook.resolve(Constants.DOT_GIT).resolve(BRANCH))) {
@@ -212,7 +209,9 @@ final class GitExport {
     Folder root = new Folder();
     ObjectId head = null;
     for (Change change : changes) {
-      PersonIdent author = new PersonIdent("Zeppelin", "", change.name.getTimeMillis(), 0);
+      PersonIdent author =
+          new PersonIdent(
+              "Zeppelin", "", Instant.ofEpochMilli(change.name.getTimeMillis()), ZoneOffset.UTC);
       CommitBuilder commit = new CommitBuilder();
       commit.setTreeId(root.with(new String(change.file.getBytes(UTF_8), ISO_8859_1), change.text));
       commit.setParentIds(head == null ? List.<ObjectId>of() : List.of(head));
@@ -248,7 +247,7 @@ final class GitExport {
   /** Without it, Zeppelin's next commit would remove all other notes from the history. */
   private void writeIndex(Map<String, ObjectId> files) throws IOException {
     Files.deleteIfExists(git.resolve("index.lock"));
-    DirCache index = new DirCache(git.resolve("index").toFile(), FS.DETECTED);
+    DirCache index = GitRepositories.emptyIndex(git);
     DirCacheBuilder builder = index.builder();
     files.forEach(
         (file, text) -> {

@@ -9,6 +9,8 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,7 +51,6 @@ import org.eclipse.jgit.revwalk.ObjectWalk;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevObject;
 import org.eclipse.jgit.revwalk.RevWalk;
-import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.eclipse.jgit.transport.FetchConnection;
 import org.eclipse.jgit.transport.RefSpec;
 import org.eclipse.jgit.transport.RemoteRefUpdate;
@@ -318,7 +319,7 @@ public final class MirrorBranch {
   }
 
   private Repository openClone() throws IOException {
-    return new FileRepositoryBuilder().setGitDir(directory.toFile()).setBare().build();
+    return GitRepositories.at(directory).setBare().build();
   }
 
   /** Replaces all objects by one pack without old files and unpushed commits. */
@@ -409,8 +410,8 @@ public final class MirrorBranch {
     return files;
   }
 
-  boolean isStored(ObjectId content) {
-    return repository.hasObject(content);
+  boolean isStored(ObjectId content) throws IOException {
+    return repository.getObjectDatabase().has(content);
   }
 
   ObjectId store(byte[] content) throws IOException {
@@ -474,8 +475,8 @@ public final class MirrorBranch {
         new PersonIdent(
             user.isEmpty() ? NOBODY : user,
             user.contains("@") ? user : settings.get(Settings.MIRROR_EMAIL),
-            Math.max(0, name.getTimeMillis()),
-            0));
+            Instant.ofEpochMilli(Math.max(0, name.getTimeMillis())),
+            ZoneOffset.UTC));
     unpushed.add(trailer);
   }
 

@@ -16,8 +16,8 @@ import org.eclipse.jgit.transport.URIish;
 import org.eclipse.jgit.util.FS;
 
 /**
- * Connects JGit to a remote with the program {@code ssh}. Zeppelin's SSH library supports neither
- * Ed25519 nor RSA with SHA-2, which current servers require. For one thread.
+ * Connects JGit to a remote with the program {@code ssh}. JGit's own client would be a large
+ * library, and would not read all of the account's settings for SSH. For one thread.
  */
 final class OpenSsh extends SshSessionFactory {
 
@@ -55,6 +55,11 @@ final class OpenSsh extends SshSessionFactory {
         // JGit ends the process.
       }
     };
+  }
+
+  @Override
+  public String getType() {
+    return "openssh";
   }
 
   private List<String> arguments(URIish remote, String command, int seconds) {

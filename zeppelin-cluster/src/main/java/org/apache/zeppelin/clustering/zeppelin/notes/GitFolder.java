@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.apache.zeppelin.clustering.storage.transfer.GitRepositories;
 import org.eclipse.jgit.lib.Repository;
-import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.eclipse.jgit.util.FileUtils;
 
 /**
@@ -27,8 +27,7 @@ public final class GitFolder {
       return;
     }
     Path made = folder.resolve(NAME + "-" + UUID.randomUUID());
-    try (Repository repository =
-        new FileRepositoryBuilder().setGitDir(made.toFile()).setWorkTree(folder.toFile()).build()) {
+    try (Repository repository = GitRepositories.at(made).setWorkTree(folder.toFile()).build()) {
       repository.create();
       // Git needs this setting only while the repository has its temporary name.
       repository.getConfig().unset("core", null, "worktree");

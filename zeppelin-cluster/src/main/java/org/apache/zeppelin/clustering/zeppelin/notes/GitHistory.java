@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.apache.zeppelin.clustering.storage.transfer.AsciiJson;
+import org.apache.zeppelin.clustering.storage.transfer.GitRepositories;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 import org.apache.zeppelin.clustering.storage.transfer.RevisionHeader;
 import org.eclipse.jgit.errors.CorruptObjectException;
@@ -46,7 +47,6 @@ import org.eclipse.jgit.lib.ObjectReader;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevWalk;
-import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.eclipse.jgit.treewalk.TreeWalk;
 import org.eclipse.jgit.treewalk.filter.TreeFilter;
 import org.slf4j.Logger;
@@ -157,7 +157,7 @@ public final class GitHistory implements AutoCloseable {
     if (folder.isPresent()) {
       Path directory = folder.get().resolve(Constants.DOT_GIT);
       try {
-        repository = new FileRepositoryBuilder().setGitDir(directory.toFile()).build();
+        repository = GitRepositories.at(directory).build();
       } catch (IOException | RuntimeException e) {
         skip("the repository", e);
       }
