@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import com.google.common.collect.Lists;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.access.FirstPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
+import org.apache.zeppelin.clustering.migration.OldImports;
 import org.apache.zeppelin.clustering.storage.remote.Stamp;
 import org.apache.zeppelin.clustering.zeppelin.config.CronExpressions;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
@@ -38,7 +39,6 @@ import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.notebook.Note;
-import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.repo.NotebookRepoWithVersionControl.Revision;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
@@ -50,7 +50,6 @@ final class FileFacts implements ImportFacts {
 
   private static final Gson GSON = new Gson();
   private static final AuthenticationInfo NOBODY = AuthenticationInfo.ANONYMOUS;
-  private static final Pattern CELL = Pattern.compile("(%python|%md)?\\n");
 
   /** Zeppelin gives a paragraph new values for these fields whenever its text lacks them. */
   private static final List<String> GENERATED = List.of("id", "jobName", "dateCreated");
@@ -264,35 +263,25 @@ final class FileFacts implements ImportFacts {
     }
   }
 
-  /** Up to 0.1.0, an import has left only its revisions. */
   private NoteOrigin originInRevisions(String noteId, Note note) throws IOException {
     List<Revision> newestFirst = storage.revisionHistory(noteId, note.getPath(), NOBODY);
-    for (Revision revision : newestFirst) {
-      if (IMPORT.equals(revision.message)) {
-        Note imported = storage.get(noteId, note.getPath(), revision.id, NOBODY);
-        boolean added = IMPORT.equals(newestFirst.get(newestFirst.size() - 1).message);
-        return recordedOrigin(imported)
-            .orElse(new NoteOrigin(added ? format(imported) : FileFormat.NONE, schedule(imported)));
-      }
+    List<String> messages = Lists.transform(newestFirst, revision -> revision.message);
+    int last = messages.indexOf(IMPORT);
+    if (last < 0) {
+      return new NoteOrigin(FileFormat.NONE, NoteSchedule.NONE);
     }
-    return new NoteOrigin(FileFormat.NONE, NoteSchedule.NONE);
+    Note imported = storage.get(noteId, note.getPath(), newestFirst.get(last).id, NOBODY);
+    return recordedOrigin(imported)
+        .orElseGet(
+            () -> {
+              JsonObject text = GSON.fromJson(imported.toJson(), JsonObject.class);
+              String format = OldImports.format(messages, IMPORT, text);
+              return new NoteOrigin(FileFormat.valueOf(format), schedule(imported));
+            });
   }
 
   private static Optional<NoteOrigin> recordedOrigin(Note note) {
     return NoteOrigin.parse(note.getId(), String.valueOf(note.getInfo().get(NoteOrigin.KEY)));
-  }
-
-  /** Only a converted cell has a result without a run. */
-  private static FileFormat format(Note imported) {
-    for (int i = 0; i < imported.getParagraphCount(); i++) {
-      Paragraph each = imported.getParagraph(i);
-      if (each.getReturn() == null
-          || each.getDateFinished() != null
-          || !CELL.matcher(String.valueOf(each.getText())).lookingAt()) {
-        return FileFormat.UNKNOWN;
-      }
-    }
-    return imported.getParagraphCount() == 0 ? FileFormat.UNKNOWN : FileFormat.IPYNB;
   }
 
   @Override
