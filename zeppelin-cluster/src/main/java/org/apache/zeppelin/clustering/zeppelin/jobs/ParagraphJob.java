@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.jobs;
 
+import com.google.common.base.Strings;
 import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.util.Date;
@@ -231,7 +232,12 @@ public final class ParagraphJob extends JobRunner {
         leave.run();
       }
     } catch (InterpreterNotFoundException e) {
-      fail("Interpreter " + copy().getIntpText() + " not found", e);
+      String name = Strings.nullToEmpty(copy().getIntpText());
+      fail(
+          name.isBlank()
+              ? "The note has no default interpreter. Choose one in its interpreter binding"
+              : "Interpreter " + name + " not found",
+          e);
     } catch (RuntimeException | Error e) {
       fail("Unexpected exception: " + Throwables.getStackTraceAsString(e), e);
     }
