@@ -23,6 +23,8 @@ import org.junit.rules.ErrorCollector;
 /**
  * Tests what a server does for the processes of its machine, which is machine 2. Python runs in
  * {@code %python} if the Zeppelin has it, and otherwise as a child of {@code %sample}.
+ *
+ * <p>{@code -Dcluster.memory.rounds=20} repeats the shortage of memory.
  */
 public class MachineWatchCases {
   @ClassRule public static final SharedServers SHARED = MachineServers.LOCAL_FIRST;

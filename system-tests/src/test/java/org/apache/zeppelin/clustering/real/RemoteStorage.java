@@ -26,6 +26,9 @@ import org.apache.zeppelin.clustering.client.Caller;
  * A real S3 server or HDFS for notes, on a machine of {@code dev/storage.sh}. Servers reach it
  * through the {@link #relay}. The methods for files go past the relay, like another program. A file
  * is named from the folder of notes: {@code /team/Plan_2A94M5J1Z.zpln}.
+ *
+ * <p>The relay listens on loopback, so the servers run on the host, not on machines. With HDFS, it
+ * sees only the calls to the NameNode.
  */
 abstract class RemoteStorage implements AutoCloseable {
 

@@ -33,9 +33,10 @@
  * <h2>Procedures of the manual</h2>
  *
  * <p>{@code DrillIT} types the commands of the manual on machines with systemd, ssh and logins, and
- * compares the output that the page shows. {@code dev/drill.sh --only disksAreRolledBack} runs one
- * case. {@code FirstClusterIT}, {@code DockerIT}, {@code KubernetesIT} and {@code CompanyLogin}
- * also read their pages.
+ * compares the output that the page shows. {@code apt-get}, {@code shutdown} and {@code vi} are
+ * substitutes. {@code dev/drill.sh --only disksAreRolledBack} runs one case. {@code
+ * FirstClusterIT}, {@code DockerIT}, {@code KubernetesIT} and {@code CompanyLogin} also read their
+ * pages.
  *
  * <p>To add a procedure, give each command a prompt, as docs/operations.md describes. Name its
  * section in the annotation {@code Executes} of a case, call {@code type} for each block, and end
@@ -72,5 +73,34 @@
  * <p>Both need {@code -Dcluster.zeppelin=DIR}. For example, give the first {@code
  * -Dtrial.pages='chromium:new:cases,1-50 firefox-esr:new:61-70'}, and the second {@code
  * -Dtrial.seed=7 -Dtrial.runs=2000 -Dtrial.faults=30 -Dtest.limit.seconds=3000}.
+ *
+ * <h2>Defects of Zeppelin's old cluster mode</h2>
+ *
+ * <p>These tests detect them. Those whose names end in {@code Test} are unit tests of {@code
+ * zeppelin-cluster}.
+ *
+ * <ul>
+ *   <li>Two servers start the same process at the same time: {@code ClaimInterleavingTest}, {@code
+ *       InterpreterClusterTest}, {@code ThreeServersCases}.
+ *   <li>The first paragraph waits for minutes, or leaves an orphaned process: {@code
+ *       ClaimInterleavingTest}, {@code InterpreterClusterTest}, {@code ThreeServersCases}, {@code
+ *       BadLuckCases}.
+ *   <li>Another server never uses a running process: {@code ThreeServersCases}.
+ *   <li>Stopping a process on another server has no effect: {@code InterpreterClusterTest}, {@code
+ *       StoppedProcessCases}.
+ *   <li>An error at the start of a process is lost: {@code InterpreterClusterTest}, {@code
+ *       RefusedProcessCases}.
+ *   <li>A process is initialised twice: {@code ThreeServersCases}, {@code ExistingProcessCases}.
+ *   <li>An interpreter is created twice: {@code ThreeServersCases}, {@code ExistingProcessCases},
+ *       {@code InterpreterClusterTest}.
+ *   <li>Only the server that started a process shows its web address: {@code ProcessEventsTest},
+ *       {@code AdministrationCases}.
+ *   <li>A server that has lost its claim still writes the address of its process: {@code
+ *       ClaimInterleavingTest}.
+ *   <li>Clocks of different machines are compared: {@code LeasePropertyTest}.
+ *   <li>A snapshot cannot be restored: {@code ReplicasAgreeTest}, {@code SnapshotFileTest}, {@code
+ *       StorageTest}.
+ *   <li>A read returns an old value: {@code StaleReadIT}.
+ * </ul>
  */
 package org.apache.zeppelin.clustering.real;

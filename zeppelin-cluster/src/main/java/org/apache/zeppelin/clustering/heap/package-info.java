@@ -12,6 +12,7 @@
  *
  * <p>A server does not load a note above a fifth of its heap. While other notes fill the heap, the
  * load of a note above 1 MB waits up to 20 s, and then fails. The first import takes notes of up to
- * 1 GiB whatever the heap, and from a restored backup also damaged ones.
+ * 1 GiB whatever the heap, and from a restored backup also damaged ones. Backups, the plain files
+ * and the Git mirror also have a note that is too large to load.
  */
 package org.apache.zeppelin.clustering.heap;

@@ -47,6 +47,7 @@ public final class HomeEntries {
    */
   private static final String ORIGIN = "origin/";
 
+  /** Of the homes of users and notes, only so many stay: those that have changed last. */
   private static final int MOST_SCOPES = 10_000;
 
   /** So many of the longest keys fit into the smallest message that the settings allow. */

@@ -17,6 +17,10 @@ import org.slf4j.LoggerFactory;
  * Distinguishes a user without groups from a failure to read them. The realms of Kerberos and Knox
  * take their roles from Hadoop. Both that of Knox and Hadoop's mapping for LDAP report a failure as
  * "no groups". Uses reflection, because only some installations have Hadoop. Thread-safe.
+ *
+ * <p>Hadoop's mappings for the operating system, and its {@code CompositeGroupsMapping}, answer
+ * alike for an unreachable directory and an unknown user. With these, users have no roles during an
+ * outage.
  */
 final class HadoopGroups {
 

@@ -42,5 +42,8 @@
  * <p>If the code ignores the cancel at the time limit, the run fails 10 s later, and the processes
  * of a scheduled run are stopped. "Run all", {@code z.runNote} and notes with {@code
  * runTimeoutSeconds} do not become late by their duration.
+ *
+ * <p>If the versions of a note exceed their disk space, an older run can be listed without its
+ * version.
  */
 package org.apache.zeppelin.clustering.runs;

@@ -25,6 +25,9 @@
  * warm process, which would not see the new package. It also replaces unused warm processes after
  * the start or stop of any server.
  *
+ * <p>A warm-up at a login or at a set time cannot consider a note's other interpreters. If that
+ * puts the process on the wrong machine, its first run replaces it.
+ *
  * <p>Do not undo these decisions about the speed of a start:
  *
  * <ul>

@@ -10,7 +10,10 @@ import java.util.List;
 import org.apache.zeppelin.clustering.interpreters.HistoriesSimulation.Defect;
 import org.junit.Test;
 
-/** Runs {@link HistoriesSimulation}, also with each planted defect. */
+/**
+ * Runs {@link HistoriesSimulation}, also with each planted defect. {@code -Dhistories.seeds} sets
+ * the number of seeds.
+ */
 public class HistoriesSimulationTest {
 
   private static final int SEEDS = Integer.getInteger("histories.seeds", 200);

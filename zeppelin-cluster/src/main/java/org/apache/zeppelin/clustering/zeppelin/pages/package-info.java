@@ -13,6 +13,9 @@
  * <p>A client without the script gets Pong frames in place of heartbeats, for the timeout of nginx.
  * After a change of the owner, it gets the whole note.
  *
+ * <p>Zeppelin's start page contains the script, which changes with an upgrade. A load balancer must
+ * therefore not let browsers cache that page.
+ *
  * <p>The script marks each message with its kind, an id of the page, the round and a number. A
  * change that has waited carries only what the user has changed. If what it relied on has changed,
  * the user is told. A page that shows an earlier version sends no change, except "Set revision" for

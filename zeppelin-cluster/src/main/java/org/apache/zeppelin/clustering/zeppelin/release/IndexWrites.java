@@ -113,7 +113,8 @@ public final class IndexWrites {
 
   /**
    * Lucene holds all words of an entry in memory, and closes the index if the heap runs out. So a
-   * huge text gets further entries with the same id, one for each part. All store only its start.
+   * huge text gets further entries with the same id, one for each part. All store only its start. A
+   * query with {@code AND} or {@code NOT} applies to each part separately.
    */
   private static void write(IndexWriter writer, String id, Document document) throws IOException {
     int most = (int) Math.min(HeapRoom.OWN.maxCopiedBytes(), Integer.MAX_VALUE);

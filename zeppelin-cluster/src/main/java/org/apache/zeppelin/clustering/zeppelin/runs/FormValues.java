@@ -22,6 +22,8 @@ import org.apache.zeppelin.notebook.Paragraph;
 /**
  * Decides which form values of a run the readers of its note may see. A parameter without a form is
  * hidden like a password, because it can be one with a misspelled name. For one thread.
+ *
+ * <p>So the value of a form that code creates is hidden until the end of its first run.
  */
 @TouchesZeppelin("keep passwords out of the record of a run")
 final class FormValues {

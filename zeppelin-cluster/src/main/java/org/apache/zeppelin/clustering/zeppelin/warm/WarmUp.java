@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Opens the interpreters of a new process and runs their warm-up code, until a user needs the
  * process. It calls the process directly, so this server's Zeppelin keeps nothing of it.
+ *
+ * <p>The process gets the credentials of the user for whom it is warmed, as for a paragraph.
  */
 @TouchesZeppelin("run warm-up code in a process")
 public final class WarmUp {
