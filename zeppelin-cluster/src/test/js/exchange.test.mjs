@@ -104,6 +104,17 @@ scenario('the checksums of a colleague without the script do not reach a page th
   assert.deepEqual(shown, [['paragraphId', 'patch']]);
 });
 
+scenario('a forbidden note gives one refusal, which answers the request of the page', (world, tab) => {
+  const shown = [];
+  tab.show = ({op, msgId}) => shown.push([op, msgId]);
+  world.other.rights[tab.ticket] = 'none';
+  tab.send('GET_NOTE', {id: 'm'});
+  const asked = tab.messages;
+  tab.send('LIST_REVISION_HISTORY', {noteId: 'm'});
+  world.settle();
+  assert.deepEqual(shown, [['AUTH_INFO', asked]]);
+});
+
 scenario('an idle page sends nothing', (world, tab) => {
   const {number} = tab.exchange;
   world.pass(500);

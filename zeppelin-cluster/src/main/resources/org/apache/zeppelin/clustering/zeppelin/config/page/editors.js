@@ -164,6 +164,17 @@ function classicFormOf(box) {
   return id && !document.getElementById(`${id}_container`) ? WHOLE_NOTE : id;
 }
 
+/** Monaco creates `window.monaco` only on request. Call this before Zeppelin's code, which sets the other options. */
+export function exposeMonaco() {
+  let options = {};
+  Object.defineProperty(window, 'MonacoEnvironment', {
+    get: () => Object.assign(options, {globalAPI: true}),
+    set: (next) => {
+      options = next;
+    },
+  });
+}
+
 export class Editors {
   /** @param {() => boolean} locked whether the page shows an earlier version */
   constructor(locked) {

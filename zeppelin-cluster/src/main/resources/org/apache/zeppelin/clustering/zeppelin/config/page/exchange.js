@@ -644,6 +644,10 @@ export class Exchange {
     }
     if (this.phase === 'opening') {
       if (id || interrupted) {
+        const msgId = this.asked ? this.view?.msgId : undefined;
+        this.errors = this.errors.map((error) => ({...error, msgId}));
+        /* Each of these would be refused with a dialog of its own. */
+        this.requests.filter(({kind, message}) => kind === 'read' && id && message.data?.noteId === id).forEach((each) => this.remove(each));
         this.leaveNote(reason || 'The note was removed, or you may not open it any more');
       }
       this.opened();

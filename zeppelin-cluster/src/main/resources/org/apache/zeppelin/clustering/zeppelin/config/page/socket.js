@@ -5,7 +5,7 @@
  * shows its unsaved texts, asks the user to reload the page, and passes all further messages unchanged. */
 
 import {Banner} from './banner.js';
-import {Editors, keepingTextBoxes, keepingTitle} from './editors.js';
+import {Editors, exposeMonaco, keepingTextBoxes, keepingTitle} from './editors.js';
 import {Exchange} from './exchange.js';
 import {Link} from './link.js';
 import {Past} from './past.js';
@@ -308,6 +308,7 @@ window.WebSocket = new Proxy(NativeSocket, {
     return lasting;
   },
 });
+exposeMonaco();
 tellRefusedSettings(XMLHttpRequest.prototype, (sentence) => banner.tell(sentence));
 tellRefusedLogins(XMLHttpRequest.prototype, (sentence) => banner.state('login', sentence));
 document.head.appendChild(document.createElement('style')).textContent =
