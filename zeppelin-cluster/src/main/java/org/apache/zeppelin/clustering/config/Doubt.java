@@ -19,7 +19,7 @@ enum Doubt {
   SEVERAL_NAMES("^[^=]*[,;]", "this is one name, not a list"),
   OTHER_SEPARATOR(";|[^,\\s]\\s+[^,\\s]|^\\[", "only a comma separates labels"),
   NO_REMOTE(
-      "(?i)^(?!(https?|ssh|git|git\\+ssh|sftp)://|file:)(\\w+://|https?:|git )|^[\\w-]+(\\.[\\w-]+)+/.",
+      "(?i)^(?!(https?|ssh|git|git\\+ssh)://|file:)(\\w+://|https?:|git )|^[\\w-]+(\\.[\\w-]+)+/.",
       "the URL does not begin with https:// or ssh://");
 
   final String problem;

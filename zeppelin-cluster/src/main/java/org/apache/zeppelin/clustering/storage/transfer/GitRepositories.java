@@ -2,8 +2,10 @@
 package org.apache.zeppelin.clustering.storage.transfer;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.eclipse.jgit.dircache.DirCache;
+import org.eclipse.jgit.errors.ConfigInvalidException;
 import org.eclipse.jgit.lib.Config;
 import org.eclipse.jgit.storage.file.FileBasedConfig;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
@@ -13,7 +15,8 @@ import org.eclipse.jgit.util.SystemReader;
 /**
  * Opens Git repositories, and keeps the module's JGit from writing what nobody has asked for. It
  * would measure the clock of each file system with files in the site's repositories, save the
- * result in the account's home, and collect garbage after a fetch or a push.
+ * result in the account's home, collect garbage after a fetch or a push, and run the account's
+ * hooks.
  */
 public final class GitRepositories {
 
@@ -46,15 +49,16 @@ public final class GitRepositories {
 
   private static final class UserConfig extends FileBasedConfig {
     UserConfig(Config parent, FS fs) {
-      super(withoutCollection(parent), new File(fs.userHome(), ".gitconfig"), fs);
+      super(parent, new File(fs.userHome(), ".gitconfig"), fs);
     }
 
-    private static Config withoutCollection(Config parent) {
-      Config defaults = new Config(parent);
-      defaults.setInt("gc", null, "auto", 0);
-      defaults.setInt("gc", null, "autoPackLimit", 0);
-      defaults.setBoolean("gc", null, "autoDetach", false);
-      return defaults;
+    @Override
+    public void load() throws IOException, ConfigInvalidException {
+      super.load();
+      setInt("gc", null, "auto", 0);
+      setInt("gc", null, "autoPackLimit", 0);
+      setBoolean("gc", null, "autoDetach", false);
+      setString("core", null, "hooksPath", "/dev/null");
     }
 
     @Override

@@ -51,6 +51,7 @@ import org.eclipse.jgit.revwalk.ObjectWalk;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.eclipse.jgit.revwalk.RevObject;
 import org.eclipse.jgit.revwalk.RevWalk;
+import org.eclipse.jgit.transport.CredentialItem;
 import org.eclipse.jgit.transport.FetchConnection;
 import org.eclipse.jgit.transport.RefSpec;
 import org.eclipse.jgit.transport.RemoteRefUpdate;
@@ -566,15 +567,21 @@ public final class MirrorBranch {
       throw new IOException("The file with the password cannot be read: " + e, e);
     }
     try {
-      Transport transport =
-          Transport.open(repository, new URIish(settings.get(Settings.MIRROR_URL)));
+      URIish remote = new URIish(settings.get(Settings.MIRROR_URL));
+      Transport transport = Transport.open(repository, remote);
       transport.setTimeout(
           (int)
               Math.min(
                   Short.MAX_VALUE,
                   TimeUnit.MILLISECONDS.toSeconds(settings.get(Settings.MIRROR_TIMEOUT_MS))));
       transport.setCredentialsProvider(
-          new UsernamePasswordCredentialsProvider(settings.get(Settings.MIRROR_USER), password));
+          new UsernamePasswordCredentialsProvider(settings.get(Settings.MIRROR_USER), password) {
+            @Override
+            public boolean get(URIish asking, CredentialItem... items) {
+              // JGit also asks for the target of a redirect.
+              return Objects.equals(asking.getHost(), remote.getHost()) && super.get(asking, items);
+            }
+          });
       if (transport instanceof TransportGitSsh) {
         ((TransportGitSsh) transport).setSshSessionFactory(ssh);
       }

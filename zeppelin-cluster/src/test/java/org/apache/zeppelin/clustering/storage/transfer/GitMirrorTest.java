@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.zip.GZIPInputStream;
 import org.apache.zeppelin.clustering.Slow;
@@ -125,7 +126,10 @@ public class GitMirrorTest {
     }
   }
 
-  /** Serves the remote with the program git, because JGit runs no hooks. Returns the URL. */
+  /**
+   * Serves the remote with the program git, because JGit runs no hooks of a remote. Returns the
+   * URL.
+   */
   private String serve() throws IOException {
     return serve(this::answer);
   }
@@ -743,6 +747,27 @@ public class GitMirrorTest {
     String failure = mirror.state().failure;
     assertTrue(failure, failure.contains("*** expired"));
     assertFalse(failure, failure.contains("s3cret"));
+  }
+
+  @Test
+  public void thePasswordDoesNotFollowARedirectToAnotherHost() throws Exception {
+    List<Boolean> logins = new CopyOnWriteArrayList<>();
+    String url =
+        serve(
+            exchange -> {
+              boolean arrived =
+                  exchange.getRequestHeaders().getFirst("Host").startsWith("localhost");
+              if (arrived) {
+                logins.add(exchange.getRequestHeaders().containsKey("Authorization"));
+              }
+              String other = "http://localhost:" + host.getAddress().getPort();
+              exchange.getResponseHeaders().add("Location", other + exchange.getRequestURI());
+              exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=git");
+              exchange.sendResponseHeaders(arrived ? 401 : 302, -1);
+              exchange.close();
+            });
+    mirror(url, Optional.of(Files.writeString(folder.newFile().toPath(), "s3cret"))).run("a");
+    assertEquals(List.of(false), logins);
   }
 
   /** Without the timeout of the settings, the round never ends. */
