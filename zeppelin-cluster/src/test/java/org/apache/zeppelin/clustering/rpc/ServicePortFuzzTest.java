@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
@@ -116,7 +117,7 @@ public class ServicePortFuzzTest extends RpcPorts {
                         .setBody("{}".getBytes(StandardCharsets.UTF_8))
                         .setRelease("0.1.0"))),
         frame(client -> client.send_fire("2A94M5J1Z", 1_700_000_000_000L)),
-        frame(client -> client.send_search("words to find")),
+        frame(client -> client.send_search("words to find", Set.of("note"))),
         frame(ClusterService.Client::send_noteJobs),
         tunnel());
   }
