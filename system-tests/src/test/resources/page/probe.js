@@ -21,7 +21,7 @@
     /** The connection on which the page has sent its last message. */
     wire: undefined,
 
-    /** The HTTP port of its server; 0 until that has answered. */
+    /** The HTTP port of its server, or a word that only the log of that server has; 0 until it has answered. */
     port() {
       const {wire} = probe;
       if (wire?.readyState === WebSocket.OPEN && !wire.port) {
@@ -65,6 +65,16 @@
 
     receive(event) {
       const {data} = event;
+      const word = /Invalid folder path: \W*(?:u0027)?(probe-\d+)/.exec(data)?.[1];
+      if (word || data.includes('receivedMessage.op')) {
+        /* After 0.12.1, Zeppelin has no LIST_CONFIGURATIONS. A server logs the invalid path that it refuses. */
+        event.stopImmediatePropagation();
+        this.port ||= word;
+        if (!this.port) {
+          probe.say('RESTORE_FOLDER', {id: `probe-${crypto.getRandomValues(new Uint32Array(2)).join('')}/..`});
+        }
+        return;
+      }
       if (probe.latency && event.isTrusted) {
         event.stopImmediatePropagation();
         later(() => this.dispatchEvent(new MessageEvent('message', {data})), probe.latency);

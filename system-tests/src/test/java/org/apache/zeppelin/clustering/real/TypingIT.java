@@ -185,10 +185,7 @@ public class TypingIT {
     seatAll(2, 2);
     Office.typeDuring(ALL, () -> office.drain(2));
     for (Typist typist : ALL) {
-      typist.await(
-          "the move",
-          () -> typist.count("probe.port()"),
-          port -> port > 0 && port != cluster.port + 1);
+      typist.await("the move", typist::port, port -> port > 0 && port != cluster.port + 1);
     }
     repairs.add(() -> office.machine("start", 2));
     runAll();

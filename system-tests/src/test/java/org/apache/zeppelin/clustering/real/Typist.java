@@ -87,16 +87,36 @@ final class Typist implements AutoCloseable {
 
   /** The number of the server that the page is connected to. */
   int server() throws Exception {
-    return await("the server", () -> count("probe.port()"), port -> port > 0) - cluster.port + 1;
+    return await("the server", this::port, port -> port > 0) - cluster.port + 1;
+  }
+
+  /** The HTTP port of the server that has the connection; 0 while it is unknown. */
+  int port() throws IOException, InterruptedException {
+    String answer = ask("probe.port()");
+    if (!answer.startsWith("probe-")) {
+      return Integer.parseInt(answer);
+    }
+    for (int server = 1; server <= Office.SERVERS; server++) {
+      if (cluster.log(server).contains(answer)) {
+        return cluster.port + server - 1;
+      }
+    }
+    return 0;
   }
 
   /** Breaks the connection until the load balancer has chosen this server. */
   void connectTo(int server) throws Exception {
-    int port = cluster.port + server - 1;
     await(
         "server " + server,
-        () -> ask("probe.port() == " + port + " || (probe.port() && probe.wire.close())"),
-        "true"::equals);
+        () -> {
+          int port = port();
+          boolean there = port == cluster.port + server - 1;
+          if (port > 0 && !there) {
+            ask("probe.port() && probe.wire.close()");
+          }
+          return there;
+        },
+        there -> there);
   }
 
   void show(String noteId, List<String> paragraphIds) throws Exception {
