@@ -48,7 +48,7 @@ final class Typist implements AutoCloseable {
     boolean none =
         browser.run("return fetch('/').then(page => page.text())").contains("has no web interface");
     String start = "return fetch('/classic/').then(page => page.text())";
-    boolean old = classic && !none && browser.run(start).contains("ng-view");
+    boolean old = classic && !none && browser.run(start).contains("<div ng-view");
     if (classic && !none && !old) {
       Skipped.part("Typist.classic", "a release with the classic interface");
     }
