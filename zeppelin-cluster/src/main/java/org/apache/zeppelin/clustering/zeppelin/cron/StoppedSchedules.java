@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
@@ -45,8 +44,8 @@ public final class StoppedSchedules implements AutoCloseable {
   /** The connections that have opened a note since the last round. */
   private final Set<NotebookSocket> newcomers = ConcurrentHashMap.newKeySet();
 
-  /** The notices that pages have, by note id. */
-  private final Map<String, String> told = new HashMap<>();
+  /** The notices that pages have, by note id, and then by the name and roles of their user. */
+  private final Map<String, Map<Set<String>, String>> told = new HashMap<>();
 
   /** The open notes of this server. */
   @FunctionalInterface
@@ -97,17 +96,29 @@ public final class StoppedSchedules implements AutoCloseable {
     String noteId = note.getId();
     String user = ScheduleUser.of(note.getConfig());
     String notice = notice(note, user).orElse("");
-    Function<Set<String>, Optional<String>> message =
-        names ->
-            Optional.of(BrowserMessage.ofSchedule(noteId, notice))
-                .filter(
-                    any ->
-                        notice.isEmpty() || names.contains(user) || rights.isNamed(noteId, names));
-    if (!notice.equals(told.getOrDefault(noteId, ""))) {
-      told.compute(noteId, (id, former) -> notice.isEmpty() ? null : notice);
-      subscriptions.tell(noteId, message);
-    } else if (!notice.isEmpty()) {
-      opened.forEach(socket -> subscriptions.tell(socket, Set.of(noteId), message));
+    Map<Set<String>, String> former = told.getOrDefault(noteId, Map.of());
+    if (notice.isEmpty() && former.isEmpty()) {
+      return;
+    }
+    Map<Set<String>, String> present = new HashMap<>();
+    subscriptions.tell(
+        noteId,
+        names -> {
+          if (!notice.isEmpty() && (names.contains(user) || rights.isNamed(noteId, names))) {
+            present.put(names, notice);
+          }
+          return Optional.of(present.getOrDefault(names, ""))
+              .filter(own -> !own.equals(former.getOrDefault(names, "")))
+              .map(own -> BrowserMessage.ofSchedule(noteId, own));
+        });
+    told.compute(noteId, (id, any) -> present.isEmpty() ? null : present);
+    for (NotebookSocket socket : opened) {
+      subscriptions.tell(
+          socket,
+          Set.of(noteId),
+          names ->
+              Optional.ofNullable(present.get(names))
+                  .map(own -> BrowserMessage.ofSchedule(noteId, own)));
     }
   }
 

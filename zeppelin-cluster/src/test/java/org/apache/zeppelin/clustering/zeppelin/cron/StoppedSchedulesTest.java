@@ -30,13 +30,14 @@ import org.junit.Test;
 public class StoppedSchedulesTest {
 
   private static final List<String> VIEWERS = List.of("ann", "bob", "eve");
-  private static final List<String> REMOVED = List.of("ann: ", "bob: ", "eve: ");
+  private static final List<String> REMOVED = List.of("ann: ", "bob: ");
   private static final String STOPPED =
       "The schedule of this note is stopped, because eve has changed paragraph 1";
 
   private final ManualReconciler tasks = new ManualReconciler();
   private final Note note = new Note();
   private final List<String> sent = new ArrayList<>();
+  private final RunRights rights = mock(RunRights.class);
   private StoppedSchedules schedules;
 
   @Before
@@ -54,7 +55,6 @@ public class StoppedSchedulesTest {
         .then(
             call ->
                 ScheduleUser.hasSchedule(note.getConfig()) ? Map.of(note.getId(), "") : Map.of());
-    RunRights rights = mock(RunRights.class);
     when(rights.isNamed(note.getId(), Set.of("ann"))).thenReturn(true);
     Subscriptions pages = mock(Subscriptions.class);
     doAnswer(call -> send(VIEWERS, call.getArgument(1))).when(pages).tell(anyString(), any());
@@ -89,6 +89,15 @@ public class StoppedSchedulesTest {
     assertEquals(List.of(), round());
     schedules.opened(mock(NotebookSocket.class));
     assertEquals(List.of("bob: " + STOPPED), round());
+    assertEquals(List.of(), round());
+  }
+
+  @Test
+  public void theNoticeFollowsTheRights() {
+    when(rights.isNamed(note.getId(), Set.of("ann"))).thenReturn(false);
+    assertEquals(List.of("ann: "), round());
+    when(rights.isNamed(note.getId(), Set.of("ann"))).thenReturn(true);
+    assertEquals(List.of("ann: " + STOPPED), round());
     assertEquals(List.of(), round());
   }
 
