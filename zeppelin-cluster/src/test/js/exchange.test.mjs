@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import {makePatch} from './script.mjs';
+import {digest, makePatch} from './script.mjs';
 import {ModelStage} from './stage.mjs';
 import {scenario, World} from './tab.mjs';
 
@@ -114,6 +114,22 @@ scenario('a forbidden note gives one refusal, which answers the request of the p
   world.settle();
   assert.deepEqual(shown, [['AUTH_INFO', asked]]);
 });
+
+for (const [kind, table, openings] of [['has', 't'.repeat(200), 0], ['lacks', 'u'.repeat(200), 1]]) {
+  scenario(`a note for all pages arrives whole, if it only names a result that the page ${kind}`, (world, tab) => {
+    const [paragraph] = world.owner.note.paragraphs;
+    world.owner.broadcast('PARAGRAPH', {paragraph: Object.assign(paragraph, {results: {msg: [{data: 't'.repeat(200)}]}})});
+    world.settle();
+    const {round} = tab.exchange;
+    paragraph.results.msg[0].data = table;
+    const note = structuredClone(Object.assign(world.owner.note, {name: 'renamed'}));
+    note.paragraphs[0].results.msg[0].data = {clusterKnown: digest(table)};
+    world.owner.broadcast('NOTE', {note});
+    world.settle();
+    const {name, paragraphs} = tab.exchange.edits.note;
+    assert.deepEqual([name, paragraphs[0].results.msg[0].data, Number(tab.exchange.round !== round)], ['renamed', table, openings]);
+  });
+}
 
 scenario('an idle page sends nothing', (world, tab) => {
   const {number} = tab.exchange;

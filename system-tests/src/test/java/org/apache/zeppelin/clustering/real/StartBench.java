@@ -488,7 +488,8 @@ public final class StartBench {
         throws IOException, InterruptedException {
       String name = "mark-" + ++marks;
       List<CompletableFuture<Long>> shown = new ArrayList<>();
-      pages.forEach(page -> shown.add(page.next(READ_MEGABYTES, name)));
+      // The script has the results, so the cluster leaves them out.
+      pages.forEach(page -> shown.add(page.next(plain ? READ_MEGABYTES : 0, name)));
       long begin = System.nanoTime();
       author.say("NOTE_RENAME", Map.of("id", id, "name", name));
       // A plain Zeppelin can exceed the usual time limit.

@@ -8,6 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.notes.saves.TextDigest;
 
 /** Leaves the code and the results that a page already has out of a message with its note. */
@@ -24,10 +25,25 @@ final class KnownTexts {
    */
   static String leaveOut(String message, String digests) {
     Set<String> known = new HashSet<>(Splitter.on(' ').splitToList(digests));
-    return leaveOut(GSON.fromJson(message, JsonElement.class), known).toString();
+    return leaveOut(GSON.fromJson(message, JsonElement.class), known::contains).toString();
   }
 
-  private static JsonElement leaveOut(JsonElement value, Set<String> known) {
+  /**
+   * Leaves out the long texts of all results. A page that lacks one of them opens the note again.
+   */
+  static String withoutResults(String message) {
+    JsonObject whole = GSON.fromJson(message, JsonObject.class);
+    JsonObject note = whole.getAsJsonObject("data").getAsJsonObject("note");
+    for (JsonElement paragraph : note.getAsJsonArray("paragraphs")) {
+      JsonObject fields = paragraph.getAsJsonObject();
+      if (fields.has("results")) {
+        fields.add("results", leaveOut(fields.get("results"), digest -> true));
+      }
+    }
+    return whole.toString();
+  }
+
+  private static JsonElement leaveOut(JsonElement value, Predicate<String> known) {
     if (value.isJsonObject()) {
       value.getAsJsonObject().entrySet().forEach(e -> e.setValue(leaveOut(e.getValue(), known)));
     } else if (value.isJsonArray()) {
@@ -36,7 +52,7 @@ final class KnownTexts {
       return shorter;
     } else if (value.isJsonPrimitive() && value.getAsString().length() >= LONG_TEXT) {
       String digest = TextDigest.of(value.getAsString());
-      if (known.contains(digest)) {
+      if (known.test(digest)) {
         JsonObject reference = new JsonObject();
         reference.addProperty("clusterKnown", digest);
         return reference;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.pages;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.google.common.collect.MapMaker;
 import java.io.IOException;
 import java.util.IdentityHashMap;
@@ -81,6 +84,13 @@ public final class PageLinks implements AutoCloseable {
   private final Map<NotebookSocket, Link> links = new MapMaker().weakKeys().makeMap();
   private final AtomicLong longMessages = new AtomicLong();
 
+  /** By the identity of a message with a note, which all its pages share. */
+  private final LoadingCache<String, String> withoutResults =
+      CacheBuilder.newBuilder()
+          .weakKeys()
+          .softValues()
+          .build(CacheLoader.from(KnownTexts::withoutResults));
+
   /** Its own thread: all other timers can wait for the disk or for a majority. */
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-page-heartbeats");
 
@@ -108,6 +118,9 @@ public final class PageLinks implements AutoCloseable {
 
     private volatile String known = "";
     private volatile boolean noteFollows;
+
+    /** The script has a copy of the open note. */
+    private volatile boolean hasNote;
   }
 
   /**
@@ -226,6 +239,7 @@ public final class PageLinks implements AutoCloseable {
     Link link = link(socket);
     link.opensItself = link.scripted && marked;
     link.known = link.opensItself ? known : "";
+    link.hasNote = false;
     link.toldToReopen.set(false);
   }
 
@@ -274,12 +288,16 @@ public final class PageLinks implements AutoCloseable {
     }
   }
 
-  private static String withoutKnownTexts(Link link, String text) {
+  private String withoutKnownTexts(Link link, String text) {
     if (Mark.announcesNote(text)) {
       link.noteFollows = true;
     } else if (link.noteFollows && NOTE.matcher(text).lookingAt()) {
       link.noteFollows = false;
+      link.hasNote = link.opensItself;
       return link.known.isEmpty() ? text : KnownTexts.leaveOut(text, link.known);
+    } else if (link.hasNote && text.length() > PART_CHARS && NOTE.matcher(text).lookingAt()) {
+      // Zeppelin sends the whole note after a rename. Jetty would compress it for each page.
+      return withoutResults.getUnchecked(text);
     }
     return text;
   }

@@ -148,6 +148,31 @@ public class PageLinksTest {
   }
 
   @Test
+  public void aLargeNoteLacksItsResultsOnlyForAScriptThatHasOpenedIt() {
+    String table = "t".repeat(PageLinks.PART_CHARS);
+    String code = "c".repeat(200);
+    String note =
+        "{\"op\":\"NOTE\",\"data\":{\"note\":{\"paragraphs\":[{\"text\":\"%s\",\"results\":[\"%s\"]},{}]}}}"
+            .formatted(code, table);
+    links.opens(page, true, "");
+    links.send(
+        page, Mark.parse("open p 1 1").orElseThrow().receipt(Mark.Outcome.OPENING, Map.of()));
+    links.send(page, note);
+    assertEquals("the receipt, and two parts", 3, sent.size());
+
+    sent.clear();
+    links.send(page, note);
+    String reference = "{\"clusterKnown\":\"" + TextDigest.of(table) + "\"}";
+    assertEquals(List.of(note.replace('"' + table + '"', reference)), sent);
+
+    // The script passes the home note on as it is.
+    sent.clear();
+    links.opens(page, true, "");
+    links.send(page, note);
+    assertEquals(2, sent.size());
+  }
+
+  @Test
   public void scriptIsToldOnceToOpenItsNoteAgainUnlessItHasSteppedAside() {
     assertTrue(links.reopens(page) && links.reopens(page));
     assertEquals(1, sent.size());

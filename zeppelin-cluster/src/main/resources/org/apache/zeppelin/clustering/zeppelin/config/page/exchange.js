@@ -558,6 +558,10 @@ export class Exchange {
     if (!note || note.id !== this.noteId()) {
       return;
     }
+    if (!announced) {
+      /* A large note only names its results. With one that this page lacks, it does not fit. */
+      fillIn(note, longTexts(this.edits?.note));
+    }
     if (announced?.receipt.number === this.round) {
       if (this.former && this.addUnsent()) {
         return;
