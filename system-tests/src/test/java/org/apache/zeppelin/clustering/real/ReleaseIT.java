@@ -234,20 +234,28 @@ public class ReleaseIT {
     }
   }
 
+  /** Up to 0.12.1, Zeppelin clones the open note. Later, it clones the one in the message. */
   @Test
-  public void onlyTheOpenNoteIsCloned() throws Exception {
-    String open = ann.note(1, "open", "%md open");
-    String other = ann.note(2, "other", "%md other");
-    try (Browser reading = Browser.open(ann, 3, open);
-        Browser listing = Browser.connect(ann, 3)) {
-      for (Browser page : List.of(reading, listing)) {
-        page.say("CLONE_NOTE", Map.of("id", other, "name", "/refused clone"));
-        page.awaitHeard("ERROR_INFO", "Open it first");
-      }
-      Map<String, String> request = Map.of("id", open, "name", "/the clone");
-      assertTrue(reading.ask("CLONE_NOTE", request, "NEW_NOTE").toString().contains("%md open"));
+  public void theCloneOfAPrivateNoteIsCurrentAndPrivate() throws Exception {
+    String open = ann.note(1, "open", "%md first");
+    String named = ann.note(2, "named", "%md second");
+    String paragraph = ann.paragraph(2, named, "%md outdated");
+    for (String note : List.of(open, named)) {
+      ann.permit(1, note, List.of("ann"));
     }
-    assertFalse(ann.raw(3, "/notebook").contains("refused clone"));
+    boolean later = !classOfRelease("rest/AssistantConversationRestApi").isEmpty();
+    try (Browser page = Browser.open(ann, 3, open);
+        Browser author = Browser.open(ann, 2, named)) {
+      author.ask("PARAGRAPH_REMOVE", Map.of("id", paragraph), "PARAGRAPH_REMOVED");
+      JsonObject clone =
+          page.ask("CLONE_NOTE", Map.of("id", named, "name", "/the clone"), "NEW_NOTE")
+              .getAsJsonObject("note");
+      String path = "/notebook/" + clone.get("id").getAsString();
+      String text = ann.raw(1, path);
+      assertTrue(text, text.contains(later ? "%md second" : "%md first"));
+      assertFalse(text, text.contains("outdated"));
+      assertEquals(403, bob.call(2, "GET", path, null).statusCode());
+    }
   }
 
   /** A release without the assistant has none of these routes. */

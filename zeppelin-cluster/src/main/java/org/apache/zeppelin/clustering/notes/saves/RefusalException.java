@@ -47,10 +47,6 @@ public final class RefusalException extends IOException {
         Reason.GONE);
   }
 
-  public static RefusalException cloneOfAnotherNote() {
-    return new RefusalException("The note was not cloned. Open it first", Reason.CONFLICT);
-  }
-
   public static RefusalException unreadable() {
     return new RefusalException(
         "The note was not reloaded: its file is damaged or cannot be read", Reason.FAILURE);

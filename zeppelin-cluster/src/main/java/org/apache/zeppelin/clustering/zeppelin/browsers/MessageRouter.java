@@ -233,11 +233,6 @@ public final class MessageRouter {
     String viewed = message.viewedHere();
     String noteId = noteId(message.head, routing, viewed);
     audit.about(noteId);
-    if (operation.name().equals("CLONE_NOTE")
-        && message.head.data("id").filter(named -> !named.equals(noteId)).isPresent()) {
-      // Zeppelin would clone the open note up to 0.12.1, and later the named one, unchecked.
-      throw RefusalException.cloneOfAnotherNote();
-    }
     if ((routing == Routing.VIEWED ? viewed : noteId) == null) {
       // Zeppelin does not execute the operations of the audit log then, and may report no error.
       audit.outcome(Outcome.FAILED);

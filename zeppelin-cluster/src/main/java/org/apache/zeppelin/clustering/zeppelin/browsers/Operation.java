@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.notes.saves.Change;
+import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 
 /**
  * An operation that browsers may send, with the notes that it refers to, the right that it needs
@@ -123,7 +124,8 @@ final class Operation {
         "SAVE_NOTE_FORMS",
         "REMOVE_NOTE_FORMS");
     put(table, Routing.VIEWED, READ, Change.NOTHING, "EDITOR_SETTING", "GET_PARAGRAPH");
-    put(table, Routing.VIEWED, READ, Change.NEW_NOTE, "CLONE_NOTE");
+    Routing original = Releases.present().clonesNamedNote() ? Routing.ID : Routing.VIEWED;
+    put(table, original, READ, Change.NEW_NOTE, "CLONE_NOTE");
     put(table, Routing.VIEWED, RUN, Change.RUN, "RUN_PARAGRAPH", "CANCEL_PARAGRAPH");
     put(table, Routing.VIEWED, RUN, Change.NOTE, "PARAGRAPH_EXECUTED_BY_SPELL");
     put(

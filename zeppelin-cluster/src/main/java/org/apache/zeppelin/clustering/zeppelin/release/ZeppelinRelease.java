@@ -30,6 +30,7 @@ import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.notebook.scheduler.SchedulerService;
 import org.apache.zeppelin.search.SearchService;
 import org.apache.zeppelin.service.NotebookService;
+import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.eclipse.jetty.server.handler.HandlerWrapper;
@@ -327,6 +328,13 @@ public final class ZeppelinRelease {
   /** True if {@code %conf} may set no environment variable of an interpreter with impersonation. */
   public boolean restrictsConfWithImpersonation() {
     return Adaptations.VALIDATE_CONF.exists();
+  }
+
+  /**
+   * True if a page clones the note that it names. Up to 0.12.1, it clones the one that it views.
+   */
+  public boolean clonesNamedNote() {
+    return !Calls.of(NotebookServer.class, "cloneNote").contains("getAssociatedNoteId");
   }
 
   /** True if only the owners of a personalised note change its shared paragraphs by a run. */
