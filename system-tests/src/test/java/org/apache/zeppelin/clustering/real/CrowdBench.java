@@ -99,6 +99,7 @@ public final class CrowdBench extends Bench {
       try (Watcher editor = connect(0);
           Watcher first = connect(0)) {
         first.open(dashboard);
+        editor.acceptDelays();
         editor.open(other);
         for (int i = 0; i < WARM_UP_EDITS; i++) {
           edit(editor, other, paragraph);

@@ -31,6 +31,7 @@ final class PageProtocol {
   private CompletableFuture<Long> done = CompletableFuture.completedFuture(0L);
   private CompletableFuture<Long> saved = done;
   private long beats;
+  private boolean perishable = true;
   private long round;
   private long number;
   private boolean opening;
@@ -59,11 +60,18 @@ final class PageProtocol {
         message.addProperty("clusterSeen", TextDigest.of(""));
       }
       message.addProperty("cluster", mark);
-      message.addProperty("clusterBeats", beats);
+      if (perishable) {
+        message.addProperty("clusterBeats", beats);
+      }
       done = new CompletableFuture<>();
       unsaved.put(number, new CompletableFuture<>());
       saved = saved.thenCombine(unsaved.get(number), Math::max);
     }
+  }
+
+  /** From now on, the server also takes a late change, as it takes the script's repetition. */
+  synchronized void acceptDelays() {
+    perishable = false;
   }
 
   /** Completes when the next change may be sent. */

@@ -54,6 +54,11 @@ final class Watcher implements AutoCloseable {
     at(greeted);
   }
 
+  /** See {@link PageProtocol#acceptDelays}. */
+  void acceptDelays() {
+    script.acceptDelays();
+  }
+
   /** Completes when the script may send the next change; without the script, at once. */
   CompletableFuture<Long> done() {
     return script.done();
