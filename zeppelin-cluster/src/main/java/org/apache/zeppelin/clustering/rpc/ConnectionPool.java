@@ -26,6 +26,12 @@ import org.apache.zeppelin.clustering.threads.MonitorWait;
  */
 final class ConnectionPool {
 
+  /**
+   * Of the connections to one server, only so many are being opened. Hundreds of TLS handshakes at
+   * once would share the processors until all have timed out.
+   */
+  private static final int MAX_OPENING = 8;
+
   private final Config settings;
   private final CallIdentity identity;
   private final LongSupplier nanoTicker;
@@ -72,7 +78,7 @@ final class ConnectionPool {
     requireOpen();
     if (!free) {
       throw new TTransportException(
-          TTransportException.NOT_OPEN, "all " + maxPerServer() + " connections to it are in use");
+          TTransportException.NOT_OPEN, "all " + places.get(peer) + " connections to it are in use");
     }
     Deque<PooledConnection> waiting = idle.get(peer);
     PooledConnection candidate = waiting == null ? null : waiting.pollFirst();
@@ -84,7 +90,12 @@ final class ConnectionPool {
 
   private boolean isFree(InetSocketAddress peer) {
     Deque<PooledConnection> waiting = idle.get(peer);
-    return waiting != null && !waiting.isEmpty() || places.getOrDefault(peer, 0) < maxPerServer();
+    if (waiting != null && !waiting.isEmpty()) {
+      return true;
+    }
+    int taken = places.getOrDefault(peer, 0);
+    long open = all.stream().filter(each -> each.peer().equals(peer)).count();
+    return taken < maxPerServer() && taken - open < MAX_OPENING;
   }
 
   /** Call this before opening a connection that replaces a broken one. It may exceed the limit. */
@@ -110,6 +121,7 @@ final class ConnectionPool {
             nanoTicker,
             this::forget);
     all.add(connection);
+    notifyAll();
     return connection;
   }
 
