@@ -78,7 +78,8 @@ final class ConnectionPool {
     requireOpen();
     if (!free) {
       throw new TTransportException(
-          TTransportException.NOT_OPEN, "all " + places.get(peer) + " connections to it are in use");
+          TTransportException.NOT_OPEN,
+          "all " + places.get(peer) + " connections to it are in use");
     }
     Deque<PooledConnection> waiting = idle.get(peer);
     PooledConnection candidate = waiting == null ? null : waiting.pollFirst();
