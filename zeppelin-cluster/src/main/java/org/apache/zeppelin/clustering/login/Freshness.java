@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.login;
 
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -21,6 +22,9 @@ final class Freshness {
   private boolean confirmed;
   private long confirmedAt;
 
+  /** When the first read point since the last confirmed one was requested. */
+  private OptionalLong unansweredSince = OptionalLong.empty();
+
   /**
    * @param readPoint completes when this server has applied everything committed before the call
    * @param nanoTicker monotonic clock in nanoseconds
@@ -40,6 +44,12 @@ final class Freshness {
     return since(nanoTicker.getAsLong() - nanos);
   }
 
+  /** For how long no majority has confirmed a requested read point. */
+  synchronized long silenceNanos() {
+    long now = nanoTicker.getAsLong();
+    return now - unansweredSince.orElse(now);
+  }
+
   private CompletableFuture<Void> since(long moment) {
     CompletableFuture<Void> attempt;
     synchronized (this) {
@@ -56,6 +66,7 @@ final class Freshness {
     long began = nanoTicker.getAsLong();
     CompletableFuture<Void> mine = new CompletableFuture<>();
     running = mine;
+    unansweredSince = OptionalLong.of(unansweredSince.orElse(began));
     SafeCall.start(() -> readPoint.get().thenApply(Object.class::cast))
         .whenComplete((point, failure) -> ended(mine, began, failure));
     return mine;
@@ -67,6 +78,7 @@ final class Freshness {
       if (failure == null) {
         confirmed = true;
         confirmedAt = began;
+        unansweredSince = OptionalLong.empty();
       }
     }
     if (failure == null) {

@@ -44,8 +44,8 @@ final class LoginEntries<V> {
   private static final String NOTHING = "nothing";
 
   /**
-   * How many requests may wait for a majority at the same time. If all waited, the pages of some
-   * hundred users would occupy all threads of the web server.
+   * How many requests may wait at the same time for a majority that has long been silent. If all
+   * waited, the pages of some hundred users would occupy all threads of the web server.
    */
   static final int PATIENT = 50;
 
@@ -252,7 +252,9 @@ final class LoginEntries<V> {
         patient.release();
       }
     } else {
-      await(fresh, Math.min(IMPATIENT_MILLIS, waitMillis));
+      // In a crowd, a working majority can need more than a moment.
+      long left = waitMillis - TimeUnit.NANOSECONDS.toMillis(freshness.silenceNanos());
+      await(fresh, Math.max(left, Math.min(IMPATIENT_MILLIS, waitMillis)));
     }
   }
 
