@@ -20,6 +20,10 @@ import org.slf4j.LoggerFactory;
  * generates classes, and from the derivation of the key. That code is hot only during the start,
  * where its optimization would take a quarter of the processor time. C1 still compiles it, and all
  * other code is compiled as usual.
+ *
+ * <p>Other options of the JVM are not used. A class data archive saves up to a third of a start,
+ * but each new jar needs a minute and 100 MB to create it. Java 25 creates no AOT cache, because
+ * Zeppelin's class path has the directory {@code conf}. Compact object headers save no time.
  */
 final class CompilerDirectives {
 
